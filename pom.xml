@@ -44,9 +44,10 @@
     <jvm.flags.headless></jvm.flags.headless>
     <!--
       What the console needs on top when it is started: a heap of at most 4 GiB, from which the store's quota follows, smaller objects, and less inlining. With the default
-      limits, the second compiler tier takes one of two cores for the first seconds of a command.
+      limits, the second compiler tier takes one of two cores for the first seconds of a command. G1 grows a heap the sooner the larger it may become,
+      which would cost an idle console 100 MB; the time ratio makes up for that.
     -->
-    <jvm.flags.console>-XX:MaxRAMPercentage=60 -XX:ErgoHeapSizeLimit=4g -XX:+UseCompactObjectHeaders -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</jvm.flags.console>
+    <jvm.flags.console>-XX:MaxRAMPercentage=60 -XX:ErgoHeapSizeLimit=4g -XX:GCTimeRatio=2 -XX:+UseCompactObjectHeaders -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</jvm.flags.console>
     <!--
       What a window needs on top of that: one compiler tier. The second one would take a core from the cluster for the first
       minute, and what it makes faster is not what the console waits for. And little room for new objects: the collector would
@@ -58,7 +59,7 @@
       compiler tiers, because a long recording takes many seconds to fold. Most of what
       survives a collection belongs to a checkpoint, so it is not copied again.
     -->
-    <jvm.flags.replay>-XX:+UseParallelGC -Xmn128m -XX:MaxTenuringThreshold=0 -XX:SurvivorRatio=100 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.replay>
+    <jvm.flags.replay>-XX:+UseParallelGC -XX:GCTimeRatio=99 -Xmn128m -XX:MaxTenuringThreshold=0 -XX:SurvivorRatio=100 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=128m</jvm.flags.replay>
     <!--
       The packaged program has one set of flags for all commands. One compiler tier is faster for windows, and
       slower for long recordings and histories.

@@ -112,7 +112,7 @@ class FifthReleaseFilesTest {
         JsonMapper.shared().createObjectNode().put("name", "read").put("durationMs", 1_000);
     scenario.putObject("workload").put("enabled", false);
     scenario.putArray("steps").addAll(List.of(steps));
-    scenario.putArray("checks").addObject().put("name", "one-leader-per-term");
+    scenario.putArray("checks").addObject().put("name", "unavailable-at-most").put("ms", 60_000);
     Path file = Files.writeString(directory.resolve("read.json"), scenario.toString());
     assertThat(outputOf("run", file.toString(), "--data", data)).contains("Verdict: holds");
   }
