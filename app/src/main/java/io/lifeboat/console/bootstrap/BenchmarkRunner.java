@@ -1,6 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
-import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.console.application.diagnostics.bench.Sleeper;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.Preferences;

@@ -1,6 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
-import io.lifeboat.cluster.datadir.DataDirectoryException;
+import io.lifeboat.cluster.storage.datadir.DataDirectoryException;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 
 /** The console's failures, each with a short, stable code. */

@@ -2,8 +2,8 @@ package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeProgress;
 import io.lifeboat.console.application.diagnostics.smoke.SmokeStep;
 import io.lifeboat.console.application.state.ConsoleState;

@@ -3,11 +3,11 @@ package io.lifeboat.console.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.datadir.StoredCluster;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.cluster.storage.datadir.StoredCluster;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Terminal;

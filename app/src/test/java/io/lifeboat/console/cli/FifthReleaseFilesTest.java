@@ -3,8 +3,8 @@ package io.lifeboat.console.cli;
 import static io.lifeboat.console.cli.CommandRun.outputOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.keyvalue.StoreQuota;
-import io.lifeboat.cluster.recovery.BackupFolder;
+import io.lifeboat.cluster.recovery.backup.BackupFolder;
+import io.lifeboat.cluster.storage.keyvalue.StoreQuota;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.training.drill.DrillHistory;

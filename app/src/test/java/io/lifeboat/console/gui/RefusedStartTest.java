@@ -2,7 +2,7 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.datadir.DataDirectoryException;
+import io.lifeboat.cluster.storage.datadir.DataDirectoryException;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.keyvalue.StateCorruptor;
-import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.keyvalue.StateCorruptor;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.List;

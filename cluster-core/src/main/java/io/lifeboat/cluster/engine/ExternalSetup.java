@@ -1,11 +1,11 @@
 package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import java.util.List;
 import java.util.function.Predicate;
 

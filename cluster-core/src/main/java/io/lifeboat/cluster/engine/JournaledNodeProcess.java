@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.engine;
 
-import io.lifeboat.cluster.journal.AcknowledgedState;
 import io.lifeboat.cluster.model.LogEntry;
+import io.lifeboat.cluster.storage.journal.AcknowledgedState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.engine;
 
-import io.lifeboat.cluster.keyvalue.ReplicaProbe;
-import io.lifeboat.cluster.keyvalue.StateCorruptor;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.storage.keyvalue.StateCorruptor;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;

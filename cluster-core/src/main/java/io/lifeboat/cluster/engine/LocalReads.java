@@ -1,10 +1,10 @@
 package io.lifeboat.cluster.engine;
 
-import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
-import io.lifeboat.cluster.keyvalue.KeyValueCodec;
-import io.lifeboat.cluster.keyvalue.ReplicaProbe;
-import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.keyvalue.ChangedInMemoryException;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.BooleanSupplier;

@@ -1,12 +1,12 @@
 package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.keyvalue.ReplicaView;
-import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaView;
+import io.lifeboat.cluster.storage.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.engine;
 
-import io.lifeboat.cluster.keyvalue.RestoreStep;
+import io.lifeboat.cluster.storage.keyvalue.RestoreStep;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that a client can send to the replicated store. */

@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.engine;
 
-import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.text.Phrase;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.engine;
 
-import io.lifeboat.cluster.journal.AcknowledgedState;
-import io.lifeboat.cluster.journal.SegmentFile;
+import io.lifeboat.cluster.storage.journal.AcknowledgedState;
+import io.lifeboat.cluster.storage.journal.SegmentFile;
 import java.util.List;
 
 /** A node in this process that reports the records it writes, so that checksums can be stored. */

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;

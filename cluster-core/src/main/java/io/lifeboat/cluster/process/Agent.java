@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.process;
 
-import io.lifeboat.cluster.datadir.DataDirectory;
-import io.lifeboat.cluster.datadir.ReplacedFiles;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
+import io.lifeboat.cluster.storage.datadir.ReplacedFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

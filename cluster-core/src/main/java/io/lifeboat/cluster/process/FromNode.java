@@ -2,13 +2,13 @@ package io.lifeboat.cluster.process;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.keyvalue.ChangedEntry;
-import io.lifeboat.cluster.keyvalue.StateCorruptor;
-import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.network.MessageCounters;
 import io.lifeboat.cluster.network.MessageEnvelope;
+import io.lifeboat.cluster.storage.keyvalue.ChangedEntry;
+import io.lifeboat.cluster.storage.keyvalue.StateCorruptor;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.ProgramLauncher;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.util.HashSet;

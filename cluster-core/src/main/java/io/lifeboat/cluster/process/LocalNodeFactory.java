@@ -2,12 +2,12 @@ package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.detection.files.StartCheck;
 import io.lifeboat.cluster.engine.EmbeddedEngine;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.FactSink;
-import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;

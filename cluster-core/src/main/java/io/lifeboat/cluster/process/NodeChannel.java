@@ -1,17 +1,17 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.detection.files.StartCheck;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.filescan.StartCheck;
-import io.lifeboat.cluster.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.network.MessageEnvelope;
 import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.storage.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;

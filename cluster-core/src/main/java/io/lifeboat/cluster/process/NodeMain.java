@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.process;
 
-import io.lifeboat.cluster.filescan.StartCheck;
+import io.lifeboat.cluster.detection.files.StartCheck;
 import io.lifeboat.cluster.node.Outcomes;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

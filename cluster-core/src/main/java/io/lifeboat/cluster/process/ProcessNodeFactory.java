@@ -2,10 +2,10 @@ package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.detection.files.StartCheck;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.filescan.StartCheck;
 import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;

@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.process;
 
-import io.lifeboat.cluster.datadir.DataDirectory;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

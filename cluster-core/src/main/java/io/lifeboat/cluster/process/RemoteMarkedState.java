@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.process;
 
-import io.lifeboat.cluster.keyvalue.KeyValueEntry;
-import io.lifeboat.cluster.keyvalue.StateAtMark;
-import io.lifeboat.cluster.keyvalue.StateSummary;
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.storage.keyvalue.StateAtMark;
+import io.lifeboat.cluster.storage.keyvalue.StateSummary;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,11 +1,11 @@
 package io.lifeboat.cluster.process;
 
-import io.lifeboat.cluster.keyvalue.ChangedEntry;
-import io.lifeboat.cluster.keyvalue.Excerpt;
-import io.lifeboat.cluster.keyvalue.ReplicaProbe;
-import io.lifeboat.cluster.keyvalue.ReplicaView;
-import io.lifeboat.cluster.keyvalue.StateAtMark;
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.ChangedEntry;
+import io.lifeboat.cluster.storage.keyvalue.Excerpt;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaView;
+import io.lifeboat.cluster.storage.keyvalue.StateAtMark;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;

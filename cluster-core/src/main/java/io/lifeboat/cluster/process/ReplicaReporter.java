@@ -1,11 +1,11 @@
 package io.lifeboat.cluster.process;
 
-import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
-import io.lifeboat.cluster.keyvalue.KeyValueEntry;
-import io.lifeboat.cluster.keyvalue.MarkedState;
-import io.lifeboat.cluster.keyvalue.ReplicaProbe;
-import io.lifeboat.cluster.keyvalue.StateSummary;
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.ChangedInMemoryException;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.storage.keyvalue.MarkedState;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.storage.keyvalue.StateSummary;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -2,13 +2,13 @@ package io.lifeboat.cluster.process;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.keyvalue.ChangedEntry;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.Binding;
 import io.lifeboat.cluster.network.NetworkMap;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.security.Credentials;
+import io.lifeboat.cluster.storage.keyvalue.ChangedEntry;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.detection.files.BackgroundScanner;
 import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.engine.JournaledNodeProcess;
-import io.lifeboat.cluster.filescan.BackgroundScanner;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
-import io.lifeboat.cluster.recovery.StateCopyGuard;
+import io.lifeboat.cluster.recovery.repair.StateCopyGuard;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,18 +1,18 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.degradation.gateway.Gateway;
+import io.lifeboat.cluster.degradation.gateway.QuotaLimit;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.LinkTraffic;
-import io.lifeboat.cluster.gateway.Gateway;
-import io.lifeboat.cluster.gateway.QuotaLimit;
-import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.nemesis.LinkFaults;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaView;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.ArrayList;
 import java.util.HashMap;

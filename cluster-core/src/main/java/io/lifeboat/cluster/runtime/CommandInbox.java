@@ -6,7 +6,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.gateway.Gateway;
+import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.node.NoSuchNodeException;

@@ -6,17 +6,17 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Futures;
-import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
-import io.lifeboat.cluster.journal.LogPrefix;
-import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.node.Outcomes;
-import io.lifeboat.cluster.recovery.StateCopyGuard;
+import io.lifeboat.cluster.recovery.repair.StateCopyGuard;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
+import io.lifeboat.cluster.storage.journal.LogPrefix;
+import io.lifeboat.cluster.storage.keyvalue.ChangedInMemoryException;
 import java.io.IOException;
 
 /** Verifies and reports a compaction that an operator asked for. */

@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.keyvalue.ReplicaView;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;

@@ -1,10 +1,10 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.detection.replicas.HashComparison;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.membership.ExternalMembers;
 import io.lifeboat.cluster.nemesis.QuotaFaults;
 import io.lifeboat.cluster.nemesis.StoreFaults;
-import io.lifeboat.cluster.recovery.HashComparison;
 
 /** The parts of a cluster that only an external engine has. */
 record ExternalParts(

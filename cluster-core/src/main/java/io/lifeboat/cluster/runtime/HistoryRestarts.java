@@ -1,16 +1,16 @@
 package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
+import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.gateway.Gateway;
-import io.lifeboat.cluster.keyvalue.KeyValueEntry;
-import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.HashSet;

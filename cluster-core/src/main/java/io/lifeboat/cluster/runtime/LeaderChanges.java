@@ -1,10 +1,10 @@
 package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.concurrent.Futures;
+import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.Operation;
-import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;

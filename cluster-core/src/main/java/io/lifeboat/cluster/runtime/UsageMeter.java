@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.degradation.gateway.QuotaLimit;
 import io.lifeboat.cluster.engine.NodeProcess;
-import io.lifeboat.cluster.gateway.QuotaLimit;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;

@@ -3,9 +3,9 @@ package io.lifeboat.cluster.runtime;
 import static io.lifeboat.cluster.text.English.count;
 
 import io.lifeboat.cluster.checker.WriteAudit;
+import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
-import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;

@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.workload;
 
 import io.lifeboat.cluster.engine.OperationResult;
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.lifeboat.cluster.workload;
 
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Map;

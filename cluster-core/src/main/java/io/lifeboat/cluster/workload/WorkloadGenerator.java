@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.workload;
 
+import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
-import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestMix;

@@ -42,8 +42,8 @@ final class ClusterRules {
             root + ".engine.atomix..",
             root + ".engine.session..",
             root + ".network..",
-            root + ".journal..",
-            root + ".keyvalue..")
+            root + ".storage.journal..",
+            root + ".storage.keyvalue..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.atomix..")

@@ -2,10 +2,10 @@ package io.lifeboat.cluster.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.keyvalue.KeyValueCodec;
-import io.lifeboat.cluster.keyvalue.KeyValueStateMachine;
-import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueStateMachine;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaProbe;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

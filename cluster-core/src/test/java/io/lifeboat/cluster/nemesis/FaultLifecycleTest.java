@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
@@ -15,6 +14,7 @@ import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Map;

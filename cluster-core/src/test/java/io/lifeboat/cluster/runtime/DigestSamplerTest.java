@@ -3,9 +3,9 @@ package io.lifeboat.cluster.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.keyvalue.ReplicaProbe;
-import io.lifeboat.cluster.keyvalue.TestProbes;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.storage.keyvalue.TestProbes;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.application.classroom;
 
-import io.lifeboat.cluster.datadir.DurableFile;
 import io.lifeboat.cluster.security.Identity;
 import io.lifeboat.cluster.security.TlsEngines;
+import io.lifeboat.cluster.storage.datadir.DurableFile;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.console.application.files.OwnerOnly;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.classroom;
 
-import io.lifeboat.cluster.datadir.DurableFile;
 import io.lifeboat.cluster.history.HistoryWriter;
+import io.lifeboat.cluster.storage.datadir.DurableFile;
 import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.cluster.text.GzipInput;
 import io.lifeboat.cluster.text.JsonMappers;

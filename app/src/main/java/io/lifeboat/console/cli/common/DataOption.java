@@ -1,10 +1,10 @@
 package io.lifeboat.console.cli.common;
 
-import io.lifeboat.cluster.datadir.StoredCluster;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.storage.datadir.StoredCluster;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import java.io.IOException;
 import java.nio.file.Files;

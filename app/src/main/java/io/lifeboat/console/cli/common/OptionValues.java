@@ -1,6 +1,6 @@
 package io.lifeboat.console.cli.common;
 
-import io.lifeboat.cluster.checksum.ErrorKind;
+import io.lifeboat.cluster.detection.checksum.ErrorKind;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.recording.report.ReportFormat;
 import io.lifeboat.console.application.text.Language;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.cli.etcd;
 
-import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.UserErrorException;

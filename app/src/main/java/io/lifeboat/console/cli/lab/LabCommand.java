@@ -1,9 +1,9 @@
 package io.lifeboat.console.cli.lab;
 
-import io.lifeboat.cluster.checksum.ChecksumLab;
-import io.lifeboat.cluster.checksum.ErrorKind;
-import io.lifeboat.cluster.checksum.LabReport;
-import io.lifeboat.cluster.journal.RecordLocations;
+import io.lifeboat.cluster.detection.checksum.ChecksumLab;
+import io.lifeboat.cluster.detection.checksum.ErrorKind;
+import io.lifeboat.cluster.detection.checksum.LabReport;
+import io.lifeboat.cluster.storage.journal.RecordLocations;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.files.FileErrorText;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.cli.lab;
 
-import io.lifeboat.cluster.checksum.ErrorKind;
-import io.lifeboat.cluster.checksum.LabReport;
-import io.lifeboat.cluster.checksum.TheoreticalMissRate;
+import io.lifeboat.cluster.detection.checksum.ErrorKind;
+import io.lifeboat.cluster.detection.checksum.LabReport;
+import io.lifeboat.cluster.detection.checksum.TheoreticalMissRate;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Messages;

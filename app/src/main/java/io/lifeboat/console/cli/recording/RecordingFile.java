@@ -1,11 +1,11 @@
 package io.lifeboat.console.cli.recording;
 
-import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ScenarioParser;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.settings.UserDirectories;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.cli.storage;
 
 import io.lifeboat.cluster.model.BackupInfo;
-import io.lifeboat.cluster.recovery.BackupDamagedException;
-import io.lifeboat.cluster.recovery.BackupFolder;
+import io.lifeboat.cluster.recovery.backup.BackupDamagedException;
+import io.lifeboat.cluster.recovery.backup.BackupFolder;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;

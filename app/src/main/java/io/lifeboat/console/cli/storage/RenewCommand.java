@@ -1,8 +1,8 @@
 package io.lifeboat.console.cli.storage;
 
-import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.security.IdentityFiles;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;

@@ -1,13 +1,13 @@
 package io.lifeboat.console.cli.storage;
 
-import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.EngineFiles;
-import io.lifeboat.cluster.journal.ScanOptions;
-import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
+import io.lifeboat.cluster.storage.journal.ScanOptions;
+import io.lifeboat.cluster.storage.journal.ScanProgressListener;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;

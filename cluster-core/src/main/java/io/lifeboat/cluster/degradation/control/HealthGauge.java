@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.degradation.control;
 
 import io.lifeboat.cluster.degradation.QueuePeak;
+import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.engine.NodeProcess;
-import io.lifeboat.cluster.gateway.Gateway;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;

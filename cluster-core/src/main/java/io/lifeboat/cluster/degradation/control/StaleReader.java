@@ -1,10 +1,10 @@
 package io.lifeboat.cluster.degradation.control;
 
+import io.lifeboat.cluster.degradation.gateway.Gateway;
+import io.lifeboat.cluster.degradation.gateway.SafeCalls;
 import io.lifeboat.cluster.engine.HedgedRead;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
-import io.lifeboat.cluster.gateway.Gateway;
-import io.lifeboat.cluster.gateway.SafeCalls;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.node.Replica;

@@ -8,7 +8,7 @@ import io.atomix.protocols.raft.protocol.AppendResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.protocols.raft.storage.system.Configuration;
-import io.lifeboat.cluster.journal.AcknowledgedState;
+import io.lifeboat.cluster.storage.journal.AcknowledgedState;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;

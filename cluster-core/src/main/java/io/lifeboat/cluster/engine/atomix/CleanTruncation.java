@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.protocols.raft.storage.log.RaftLog;
-import io.lifeboat.cluster.journal.SegmentFile;
+import io.lifeboat.cluster.storage.journal.SegmentFile;
 import java.io.IOException;
 
 /**

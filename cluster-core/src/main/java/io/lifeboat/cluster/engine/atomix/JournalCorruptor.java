@@ -2,10 +2,10 @@ package io.lifeboat.cluster.engine.atomix;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.journal.Damage;
-import io.lifeboat.cluster.journal.FileCorruptor;
-import io.lifeboat.cluster.journal.RecordLocations;
 import io.lifeboat.cluster.model.FileDamage;
+import io.lifeboat.cluster.storage.journal.Damage;
+import io.lifeboat.cluster.storage.journal.FileCorruptor;
+import io.lifeboat.cluster.storage.journal.RecordLocations;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.nio.file.Path;

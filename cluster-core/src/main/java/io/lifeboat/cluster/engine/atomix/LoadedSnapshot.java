@@ -6,7 +6,7 @@ import io.atomix.protocols.raft.storage.snapshot.SnapshotReader;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotStore;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotWriter;
 import io.atomix.storage.buffer.HeapBuffer;
-import io.lifeboat.cluster.journal.SnapshotImage;
+import io.lifeboat.cluster.storage.journal.SnapshotImage;
 
 /** A snapshot in memory, in the form in which the engine reads it. */
 final class LoadedSnapshot extends Snapshot {

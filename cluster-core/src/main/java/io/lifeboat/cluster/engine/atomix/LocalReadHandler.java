@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.lifeboat.cluster.engine.LocalReads;
-import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import io.lifeboat.cluster.network.EndpointServices;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaProbe;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 

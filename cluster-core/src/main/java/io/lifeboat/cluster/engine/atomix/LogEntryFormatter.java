@@ -8,7 +8,7 @@ import io.atomix.protocols.raft.storage.log.entry.OpenSessionEntry;
 import io.atomix.protocols.raft.storage.log.entry.OperationEntry;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.protocols.raft.storage.log.entry.SessionEntry;
-import io.lifeboat.cluster.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
 
 /** Describes a log entry in English. */
 final class LogEntryFormatter {

@@ -5,7 +5,7 @@ import io.atomix.protocols.raft.RaftError;
 import io.atomix.protocols.raft.protocol.InstallRequest;
 import io.atomix.protocols.raft.protocol.InstallResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
-import io.lifeboat.cluster.journal.SnapshotImage;
+import io.lifeboat.cluster.storage.journal.SnapshotImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.engine.atomix;
 
-import io.lifeboat.cluster.datadir.DurableFile;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.datadir.DurableFile;
 import io.lifeboat.cluster.text.TextChecksum;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.engine.etcd;
 
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.JsonMappers;
 import java.io.BufferedInputStream;

@@ -1,8 +1,8 @@
 package io.lifeboat.cluster.engine.etcd;
 
-import io.lifeboat.cluster.keyvalue.Excerpt;
-import io.lifeboat.cluster.keyvalue.KeyValueEntry;
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.Excerpt;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueEntry;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.keyvalue.ChangedEntry;
-import io.lifeboat.cluster.keyvalue.Excerpt;
-import io.lifeboat.cluster.keyvalue.MarkedState;
-import io.lifeboat.cluster.keyvalue.ReplicaView;
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.ChangedEntry;
+import io.lifeboat.cluster.storage.keyvalue.Excerpt;
+import io.lifeboat.cluster.storage.keyvalue.MarkedState;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaView;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -1,12 +1,12 @@
 package io.lifeboat.cluster.engine.etcd;
 
-import io.lifeboat.cluster.checksum.DigestVerdict;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.keyvalue.DigestVerdict;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;

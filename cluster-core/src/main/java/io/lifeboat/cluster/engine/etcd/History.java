@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.datadir.DurableFile;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.datadir.DurableFile;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;

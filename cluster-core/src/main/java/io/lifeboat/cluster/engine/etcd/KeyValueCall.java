@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.engine.Operation;
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

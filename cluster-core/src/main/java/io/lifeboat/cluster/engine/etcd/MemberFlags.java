@@ -2,9 +2,9 @@ package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.engine.ExternalSetup;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.File;
 import java.io.IOException;

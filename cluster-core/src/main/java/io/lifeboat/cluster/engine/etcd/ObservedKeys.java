@@ -3,7 +3,7 @@ package io.lifeboat.cluster.engine.etcd;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

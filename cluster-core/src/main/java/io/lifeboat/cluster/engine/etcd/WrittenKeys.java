@@ -2,7 +2,7 @@ package io.lifeboat.cluster.engine.etcd;
 
 import com.google.common.hash.Hashing;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

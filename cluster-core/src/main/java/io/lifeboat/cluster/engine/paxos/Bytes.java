@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.engine.paxos;
 
-import io.lifeboat.cluster.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

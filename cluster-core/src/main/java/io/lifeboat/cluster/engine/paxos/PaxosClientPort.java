@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.engine.paxos;
 
 import io.lifeboat.cluster.engine.session.CommandPort;
-import io.lifeboat.cluster.keyvalue.KeyValueCodec;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.PeerMessaging;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends a client's operations to the leader. */

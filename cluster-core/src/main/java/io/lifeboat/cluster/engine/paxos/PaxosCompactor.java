@@ -1,7 +1,7 @@
 package io.lifeboat.cluster.engine.paxos;
 
-import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.keyvalue.ChangedInMemoryException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.lifeboat.cluster.engine.paxos;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.journal.Damage;
-import io.lifeboat.cluster.journal.FileCorruptor;
-import io.lifeboat.cluster.journal.ScanProgressListener;
+import io.lifeboat.cluster.storage.journal.Damage;
+import io.lifeboat.cluster.storage.journal.FileCorruptor;
+import io.lifeboat.cluster.storage.journal.ScanProgressListener;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package io.lifeboat.cluster.engine.paxos;
 
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.datadir.DataDirectory;
-import io.lifeboat.cluster.datadir.DurableFile;
-import io.lifeboat.cluster.journal.AcknowledgedState;
-import io.lifeboat.cluster.journal.ScanOptions;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
+import io.lifeboat.cluster.storage.datadir.DurableFile;
+import io.lifeboat.cluster.storage.journal.AcknowledgedState;
+import io.lifeboat.cluster.storage.journal.ScanOptions;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;

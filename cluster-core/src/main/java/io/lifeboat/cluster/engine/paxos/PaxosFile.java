@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.engine.paxos;
 
 import com.google.common.collect.ObjectArrays;
-import io.lifeboat.cluster.datadir.FileLease;
-import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.datadir.FileLease;
+import io.lifeboat.cluster.storage.journal.ScanProgressListener;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

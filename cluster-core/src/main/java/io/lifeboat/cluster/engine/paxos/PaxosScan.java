@@ -1,8 +1,5 @@
 package io.lifeboat.cluster.engine.paxos;
 
-import io.lifeboat.cluster.journal.AcknowledgedState;
-import io.lifeboat.cluster.journal.ScanOptions;
-import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
@@ -10,6 +7,9 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SegmentSummary;
+import io.lifeboat.cluster.storage.journal.AcknowledgedState;
+import io.lifeboat.cluster.storage.journal.ScanOptions;
+import io.lifeboat.cluster.storage.journal.ScanProgressListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.engine.paxos;
 
-import io.lifeboat.cluster.keyvalue.ChangedInMemoryException;
-import io.lifeboat.cluster.keyvalue.KeyValueCodec;
-import io.lifeboat.cluster.keyvalue.KeyValueStateMachine;
-import io.lifeboat.cluster.keyvalue.ReplicaProbe;
+import io.lifeboat.cluster.storage.keyvalue.ChangedInMemoryException;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueStateMachine;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaProbe;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.lifeboat.cluster.engine.atomix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.journal.SegmentFile;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.storage.journal.SegmentFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

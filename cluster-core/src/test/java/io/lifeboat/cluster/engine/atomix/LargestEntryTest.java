@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.atomix.primitive.operation.PrimitiveOperation;
 import io.atomix.protocols.raft.storage.log.entry.CommandEntry;
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.keyvalue.KeyValueCodec;
-import io.lifeboat.cluster.keyvalue.KeyValueOperations;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueOperations;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

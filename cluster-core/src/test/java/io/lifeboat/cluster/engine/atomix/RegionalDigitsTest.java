@@ -2,9 +2,9 @@ package io.lifeboat.cluster.engine.atomix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.journal.ScanOptions;
-import io.lifeboat.cluster.journal.SegmentFile;
 import io.lifeboat.cluster.model.ScanResult;
+import io.lifeboat.cluster.storage.journal.ScanOptions;
+import io.lifeboat.cluster.storage.journal.SegmentFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -2,13 +2,13 @@ package io.lifeboat.cluster.engine.atomix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.journal.AcknowledgedState;
-import io.lifeboat.cluster.journal.NodeScanner;
-import io.lifeboat.cluster.journal.RecordAccess;
-import io.lifeboat.cluster.journal.ScanOptions;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
+import io.lifeboat.cluster.storage.journal.AcknowledgedState;
+import io.lifeboat.cluster.storage.journal.NodeScanner;
+import io.lifeboat.cluster.storage.journal.RecordAccess;
+import io.lifeboat.cluster.storage.journal.ScanOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Longs;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.storage.log.entry.InitializeEntry;
-import io.lifeboat.cluster.journal.SnapshotImage;
+import io.lifeboat.cluster.storage.journal.SnapshotImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

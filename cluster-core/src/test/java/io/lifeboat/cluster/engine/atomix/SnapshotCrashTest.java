@@ -2,15 +2,15 @@ package io.lifeboat.cluster.engine.atomix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.journal.ChecksumWriter;
-import io.lifeboat.cluster.journal.JournalScanner;
-import io.lifeboat.cluster.journal.LogPrefix;
-import io.lifeboat.cluster.journal.NodeScanner;
-import io.lifeboat.cluster.journal.ScanOptions;
-import io.lifeboat.cluster.journal.SegmentFile;
-import io.lifeboat.cluster.journal.SnapshotImage;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
+import io.lifeboat.cluster.storage.journal.ChecksumWriter;
+import io.lifeboat.cluster.storage.journal.JournalScanner;
+import io.lifeboat.cluster.storage.journal.LogPrefix;
+import io.lifeboat.cluster.storage.journal.NodeScanner;
+import io.lifeboat.cluster.storage.journal.ScanOptions;
+import io.lifeboat.cluster.storage.journal.SegmentFile;
+import io.lifeboat.cluster.storage.journal.SnapshotImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.atomix.protocols.raft.protocol.InstallRequest;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.journal.SnapshotImage;
+import io.lifeboat.cluster.storage.journal.SnapshotImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;

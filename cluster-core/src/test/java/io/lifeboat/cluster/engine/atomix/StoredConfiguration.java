@@ -2,9 +2,9 @@ package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.storage.system.Configuration;
-import io.lifeboat.cluster.datadir.FileLease;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.datadir.FileLease;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

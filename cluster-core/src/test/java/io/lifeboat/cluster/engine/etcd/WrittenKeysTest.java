@@ -3,7 +3,7 @@ package io.lifeboat.cluster.engine.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.keyvalue.Versioned;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -9,14 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
-import io.lifeboat.cluster.journal.Damage;
-import io.lifeboat.cluster.journal.ScanOptions;
-import io.lifeboat.cluster.journal.ScanProgressListener;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ScanResult;
 import io.lifeboat.cluster.model.ScanVerdict;
+import io.lifeboat.cluster.storage.journal.Damage;
+import io.lifeboat.cluster.storage.journal.ScanOptions;
+import io.lifeboat.cluster.storage.journal.ScanProgressListener;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

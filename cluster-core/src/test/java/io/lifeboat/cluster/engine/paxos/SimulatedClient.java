@@ -1,11 +1,11 @@
 package io.lifeboat.cluster.engine.paxos;
 
-import io.lifeboat.cluster.keyvalue.KeyValueCodec;
-import io.lifeboat.cluster.keyvalue.KeyValueOperations;
-import io.lifeboat.cluster.keyvalue.Versioned;
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.OperationEnding;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueOperations;
+import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

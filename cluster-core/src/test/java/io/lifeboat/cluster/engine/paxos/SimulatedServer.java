@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.engine.paxos;
 
-import io.lifeboat.cluster.keyvalue.KeyValueCodec;
-import io.lifeboat.cluster.keyvalue.ReplicaProbe;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.storage.keyvalue.ReplicaProbe;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

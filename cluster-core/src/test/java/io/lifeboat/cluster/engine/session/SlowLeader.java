@@ -20,7 +20,7 @@ import io.atomix.protocols.raft.protocol.QueryResponse;
 import io.atomix.protocols.raft.protocol.RaftClientProtocol;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.atomix.protocols.raft.protocol.ResetRequest;
-import io.lifeboat.cluster.keyvalue.KeyValueCodec;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.training.drill;
 
-import io.lifeboat.cluster.datadir.DurableFile;
+import io.lifeboat.cluster.storage.datadir.DurableFile;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.training.instructor;
 
-import io.lifeboat.cluster.datadir.DataDirectory;
-import io.lifeboat.cluster.datadir.ReplacedFiles;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
+import io.lifeboat.cluster.storage.datadir.ReplacedFiles;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;

@@ -2,13 +2,13 @@ package io.lifeboat.console.application.training.instructor;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Actor;
-import io.lifeboat.cluster.datadir.DataDirectory;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.RecordingToDrillConverter;

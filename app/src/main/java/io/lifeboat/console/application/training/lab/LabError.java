@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.training.lab;
 
-import io.lifeboat.cluster.checksum.ErrorKind;
+import io.lifeboat.cluster.detection.checksum.ErrorKind;
 
 /** The kinds of errors in the laboratory. */
 public enum LabError {

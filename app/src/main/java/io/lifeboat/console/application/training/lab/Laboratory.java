@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.training.lab;
 
-import io.lifeboat.cluster.checksum.ChecksumAlgorithm;
-import io.lifeboat.cluster.checksum.ChecksumLab;
-import io.lifeboat.cluster.checksum.LabReport;
-import io.lifeboat.cluster.checksum.TheoreticalMissRate;
+import io.lifeboat.cluster.detection.checksum.ChecksumAlgorithm;
+import io.lifeboat.cluster.detection.checksum.ChecksumLab;
+import io.lifeboat.cluster.detection.checksum.LabReport;
+import io.lifeboat.cluster.detection.checksum.TheoreticalMissRate;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.KeysByName;

@@ -1,5 +1,0 @@
-/** The data directory of a cluster: its layout, its lock, and durable writes. */
-@NullMarked
-package io.lifeboat.cluster.datadir;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The entry point for client requests: request handling, limits, retries, and statistics. */
-@NullMarked
-package io.lifeboat.cluster.gateway;
-
-import org.jspecify.annotations.NullMarked;
