@@ -2,7 +2,7 @@ package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
-import io.lifeboat.console.application.training.drill.TraineeCluster;
+import io.lifeboat.console.application.training.drill.trainee.TraineeCluster;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 
 /** Chooses the store that fits a cluster's user. It needs no JavaFX. */

@@ -1,6 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 

@@ -4,7 +4,7 @@ import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import io.lifeboat.console.ui.kit.files.NativeFilePicker;
 import io.lifeboat.console.ui.kit.fx.FxThread;

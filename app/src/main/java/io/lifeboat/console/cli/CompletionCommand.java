@@ -2,7 +2,7 @@ package io.lifeboat.console.cli;
 
 import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
-import io.lifeboat.console.application.training.drill.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;

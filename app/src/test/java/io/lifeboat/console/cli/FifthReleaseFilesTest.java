@@ -7,7 +7,7 @@ import io.lifeboat.cluster.recovery.backup.BackupFolder;
 import io.lifeboat.cluster.storage.keyvalue.StoreQuota;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.Released;
-import io.lifeboat.console.application.training.drill.DrillHistory;
+import io.lifeboat.console.application.training.drill.play.DrillHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

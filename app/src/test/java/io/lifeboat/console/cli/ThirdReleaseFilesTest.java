@@ -10,7 +10,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.settings.PreferencesStore;
-import io.lifeboat.console.application.training.drill.DrillHistory;
+import io.lifeboat.console.application.training.drill.play.DrillHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.training.drill.DrillScore;
-import io.lifeboat.console.application.training.drill.RecordedScore;
+import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.bootstrap.ConsoleApplication;
 import io.lifeboat.console.bootstrap.VisitedConsole;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.training.drill.BuiltInDrills;
-import io.lifeboat.console.application.training.drill.DrillController;
-import io.lifeboat.console.application.training.drill.DrillFiles;
-import io.lifeboat.console.application.training.drill.DrillHistory;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.DrillFiles;
+import io.lifeboat.console.application.training.drill.play.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillHistory;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;

@@ -9,7 +9,7 @@ import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.training.drill.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.ui.kit.control.ResponsiveColumns;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import io.lifeboat.console.ui.kit.theme.Themes;

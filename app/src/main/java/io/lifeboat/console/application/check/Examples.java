@@ -9,7 +9,7 @@ import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
-import io.lifeboat.console.application.training.drill.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import java.util.List;
 import java.util.Optional;

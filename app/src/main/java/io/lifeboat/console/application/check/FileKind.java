@@ -8,7 +8,7 @@ import io.lifeboat.cluster.scenario.ScenarioFormat;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.training.demo.DemoParser;
-import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.incident.IncidentParser;
 import io.lifeboat.console.application.training.rehearsal.CureParser;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.classroom;
 
-import io.lifeboat.console.application.training.drill.DrillReducer;
-import io.lifeboat.console.application.training.drill.DrillSession;
-import io.lifeboat.console.application.training.drill.DrillStatus;
-import io.lifeboat.console.application.training.drill.TaskState;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
+import io.lifeboat.console.application.training.drill.play.DrillStatus;
+import io.lifeboat.console.application.training.drill.score.DrillReducer;
+import io.lifeboat.console.application.training.drill.score.TaskState;
 
 /** One run of a class's drill on the trainee's machine. Thread-safe. */
 final class ClassAttempt {

@@ -2,8 +2,8 @@ package io.lifeboat.console.application.classroom;
 
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.text.BilingualText;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.LinkedHashMap;

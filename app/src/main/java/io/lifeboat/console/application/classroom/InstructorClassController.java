@@ -4,7 +4,7 @@ import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.classroom;
 
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.TraineeName;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.trainee.TraineeName;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.lifeboat.console.application.classroom;
 
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillSession;
-import io.lifeboat.console.application.training.drill.DrillStatus;
-import io.lifeboat.console.application.training.drill.TraineeName;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
+import io.lifeboat.console.application.training.drill.play.DrillStatus;
+import io.lifeboat.console.application.training.drill.trainee.TraineeName;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.lifeboat.console.application.classroom;
 
 import io.lifeboat.console.application.results.Percent;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillReducer;
-import io.lifeboat.console.application.training.drill.DrillScore;
-import io.lifeboat.console.application.training.drill.ScoreCalculator;
-import io.lifeboat.console.application.training.drill.TaskState;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.score.DrillReducer;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
+import io.lifeboat.console.application.training.drill.score.TaskState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

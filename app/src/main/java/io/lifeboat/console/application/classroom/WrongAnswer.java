@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.classroom;
 
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

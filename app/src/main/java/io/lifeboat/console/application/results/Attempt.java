@@ -4,9 +4,9 @@ import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillResult;
-import io.lifeboat.console.application.training.drill.DrillScore;
-import io.lifeboat.console.application.training.drill.TraineeNames;
+import io.lifeboat.console.application.training.drill.debrief.DrillResult;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.trainee.TraineeNames;
 
 /**
  * One run of a drill: a row of the table.

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.results;
 
-import io.lifeboat.console.application.training.drill.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;

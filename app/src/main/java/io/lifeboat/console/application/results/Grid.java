@@ -4,7 +4,7 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ResultMsg;
-import io.lifeboat.console.application.training.drill.DrillResult;
+import io.lifeboat.console.application.training.drill.debrief.DrillResult;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -15,7 +15,7 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Terminal;

@@ -10,7 +10,7 @@ import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import java.nio.file.Path;
 import java.time.Duration;

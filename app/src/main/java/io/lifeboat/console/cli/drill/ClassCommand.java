@@ -15,7 +15,7 @@ import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.cli.check.FileChecker;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;

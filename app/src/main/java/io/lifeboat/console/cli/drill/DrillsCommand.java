@@ -1,7 +1,7 @@
 package io.lifeboat.console.cli.drill;
 
-import io.lifeboat.console.application.training.drill.BuiltInDrills;
-import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;

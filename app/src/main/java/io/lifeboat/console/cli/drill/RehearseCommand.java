@@ -8,7 +8,7 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.RehearsalMsg;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.rehearsal.CureParser;
 import io.lifeboat.console.application.training.rehearsal.CureStep;
 import io.lifeboat.console.application.training.rehearsal.DrillCompatibility;

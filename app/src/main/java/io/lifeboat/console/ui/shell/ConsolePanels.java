@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.ui.dock.Dock;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Deck;

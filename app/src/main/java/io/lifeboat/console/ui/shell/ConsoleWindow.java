@@ -11,7 +11,7 @@ import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.Talk;
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
 import io.lifeboat.console.application.training.tour.Tour;
 import io.lifeboat.console.ui.dock.Dock;

@@ -2,8 +2,8 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
 import io.lifeboat.console.ui.shell.replay.RecordingReplay;

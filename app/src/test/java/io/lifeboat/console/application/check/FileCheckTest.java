@@ -8,7 +8,7 @@ import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.DemoFiles;
 import io.lifeboat.console.application.training.incident.IncidentParser;

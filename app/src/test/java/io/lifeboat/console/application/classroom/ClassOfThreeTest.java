@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.console.Launcher;
 import io.lifeboat.console.application.recording.Recordings;
-import io.lifeboat.console.application.training.drill.RecordedScore;
 import io.lifeboat.console.application.training.drill.ScriptedTrainee;
+import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

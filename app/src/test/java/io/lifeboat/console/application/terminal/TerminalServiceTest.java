@@ -24,7 +24,7 @@ import io.lifeboat.console.application.terminal.TerminalReply.Result;
 import io.lifeboat.console.application.terminal.TerminalRequest.Kind;
 import io.lifeboat.console.application.terminal.TerminalService.Restriction;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.training.drill.TraineeCluster;
+import io.lifeboat.console.application.training.drill.trainee.TraineeCluster;
 import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import io.lifeboat.console.gui.ScriptedCluster;
 import java.nio.file.Path;

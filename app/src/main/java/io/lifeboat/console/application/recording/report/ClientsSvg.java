@@ -7,7 +7,7 @@ import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.Debrief;
+import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

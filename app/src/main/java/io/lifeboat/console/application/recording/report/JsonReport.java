@@ -12,7 +12,7 @@ import io.lifeboat.console.application.recording.report.RunReport.SubmittedComma
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.SafetyState.PropertyResult;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.training.drill.Lesson;
+import io.lifeboat.console.application.training.drill.debrief.Lesson;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -27,7 +27,7 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.Lesson;
+import io.lifeboat.console.application.training.drill.debrief.Lesson;
 import java.text.NumberFormat;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -24,7 +24,7 @@ import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.StepExecutor;
+import io.lifeboat.console.application.training.drill.play.StepExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.training.form;
 
-import io.lifeboat.console.application.training.drill.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.HexFormat;

@@ -2,8 +2,8 @@ package io.lifeboat.console.application.training.form;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.play.DrillController;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

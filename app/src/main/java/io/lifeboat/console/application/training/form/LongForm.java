@@ -2,7 +2,7 @@ package io.lifeboat.console.application.training.form;
 
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.text.BilingualText;
-import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

@@ -3,7 +3,7 @@ package io.lifeboat.console.application.training.form;
 import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.OptionalLong;

@@ -4,7 +4,7 @@ import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

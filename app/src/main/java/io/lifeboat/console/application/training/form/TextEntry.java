@@ -4,7 +4,7 @@ import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.application.training.incident;
 
 import io.lifeboat.console.application.files.BuiltInFile;
-import io.lifeboat.console.application.training.drill.BuiltInDrills;
-import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import java.util.List;
 
 /** The built-in incidents. */

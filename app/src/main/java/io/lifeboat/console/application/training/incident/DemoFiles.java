@@ -9,7 +9,7 @@ import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoParser;
-import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;

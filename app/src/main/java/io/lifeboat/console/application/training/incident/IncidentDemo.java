@@ -6,8 +6,8 @@ import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.application.training.demo.TalkPosition;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillCluster;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import java.util.ArrayList;
 import java.util.List;
 

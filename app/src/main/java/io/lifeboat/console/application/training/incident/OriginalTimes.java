@@ -2,9 +2,9 @@ package io.lifeboat.console.application.training.incident;
 
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillFormatter;
-import io.lifeboat.console.application.training.drill.DrillScore;
+import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

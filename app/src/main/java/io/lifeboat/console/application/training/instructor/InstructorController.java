@@ -11,7 +11,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.RecordingToDrillConverter;
+import io.lifeboat.console.application.training.drill.file.RecordingToDrillConverter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.console.application.command.OperatorName;
-import io.lifeboat.console.application.training.drill.TraineeCluster;
+import io.lifeboat.console.application.training.drill.trainee.TraineeCluster;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -3,7 +3,7 @@ package io.lifeboat.console.application.training.instructor;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.LogbookCommand;
-import io.lifeboat.console.application.training.drill.TraineeName;
+import io.lifeboat.console.application.training.drill.trainee.TraineeName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.lifeboat.console.application.training.join;
 
 import io.lifeboat.console.application.text.BilingualText;
-import io.lifeboat.console.application.training.drill.Cue;
-import io.lifeboat.console.application.training.drill.DrillStatus;
-import io.lifeboat.console.application.training.drill.DrillTask;
-import io.lifeboat.console.application.training.drill.Standard;
-import io.lifeboat.console.application.training.drill.TaskState;
+import io.lifeboat.console.application.training.drill.file.Cue;
+import io.lifeboat.console.application.training.drill.file.DrillTask;
+import io.lifeboat.console.application.training.drill.file.Standard;
+import io.lifeboat.console.application.training.drill.play.DrillStatus;
+import io.lifeboat.console.application.training.drill.score.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.lifeboat.console.application.training.oncall;
 
-import io.lifeboat.console.application.training.drill.BlindDrill;
-import io.lifeboat.console.application.training.drill.BuiltInDrills;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillController;
-import io.lifeboat.console.application.training.drill.DrillHistory;
+import io.lifeboat.console.application.training.drill.file.BlindDrill;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.play.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillHistory;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.lifeboat.console.application.training.rehearsal;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.RehearsalMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.Checklist;
-import io.lifeboat.console.application.training.drill.Cue;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
-import io.lifeboat.console.application.training.drill.Standard;
-import io.lifeboat.console.application.training.drill.TaskState;
+import io.lifeboat.console.application.training.drill.file.Cue;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.Standard;
+import io.lifeboat.console.application.training.drill.score.Checklist;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.TaskState;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.lifeboat.console.application.training.rehearsal;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -6,7 +6,7 @@ import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.command.ScenarioCompatibility;
 import io.lifeboat.console.application.text.RehearsalMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.lifeboat.console.application.training.rehearsal;
 
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillReducer;
-import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
-import io.lifeboat.console.application.training.drill.DrillScore;
-import io.lifeboat.console.application.training.drill.ScoreCalculator;
+import io.lifeboat.console.application.training.drill.score.DrillReducer;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.lifeboat.console.application.training.rehearsal;
 
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.training.drill.DrillReducer.DrillProgress;
-import io.lifeboat.console.application.training.drill.Malfunction;
+import io.lifeboat.console.application.training.drill.file.Malfunction;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -4,7 +4,7 @@ import io.lifeboat.console.application.classroom.InstructorClassController;
 import io.lifeboat.console.application.classroom.TraineeClassController;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.GlossaryMsg;
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.i18n.I18n;

@@ -10,7 +10,7 @@ import io.lifeboat.console.application.classroom.Roster;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.TabGroup;

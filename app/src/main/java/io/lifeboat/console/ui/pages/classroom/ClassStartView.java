@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.pages.classroom;
 import io.lifeboat.console.application.classroom.InstructorClassController;
 import io.lifeboat.console.application.classroom.TraineeClassController;
 import io.lifeboat.console.application.text.ClassMsg;
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;

@@ -7,7 +7,7 @@ import io.lifeboat.console.application.classroom.TraineeProgress;
 import io.lifeboat.console.application.results.CourseNumbers;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.pages.classroom.RosterTable.Column;
 import io.lifeboat.console.ui.pages.drills.DrillPanel;

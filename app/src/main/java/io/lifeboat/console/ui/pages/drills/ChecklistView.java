@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.pages.drills;
 
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.application.training.drill.Checklist;
+import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;

@@ -4,11 +4,11 @@ import static io.lifeboat.console.ui.kit.theme.Pixels.snap;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
-import io.lifeboat.console.application.training.drill.Debrief;
-import io.lifeboat.console.application.training.drill.Debrief.Lane;
-import io.lifeboat.console.application.training.drill.Debrief.Mark;
-import io.lifeboat.console.application.training.drill.Debrief.Seen;
-import io.lifeboat.console.application.training.drill.Debrief.Span;
+import io.lifeboat.console.application.training.drill.debrief.Debrief;
+import io.lifeboat.console.application.training.drill.debrief.Debrief.Lane;
+import io.lifeboat.console.application.training.drill.debrief.Debrief.Mark;
+import io.lifeboat.console.application.training.drill.debrief.Debrief.Seen;
+import io.lifeboat.console.application.training.drill.debrief.Debrief.Span;
 import io.lifeboat.console.ui.dock.clients.ServicePlot;
 import io.lifeboat.console.ui.kit.control.HoverCard;
 import io.lifeboat.console.ui.kit.i18n.I18n;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.pages.drills;
 
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.form.FormField;
 import io.lifeboat.console.application.training.form.NumberEntry;
 import io.lifeboat.console.ui.kit.control.Keystrokes;

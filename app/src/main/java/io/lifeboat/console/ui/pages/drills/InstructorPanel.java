@@ -2,8 +2,8 @@ package io.lifeboat.console.ui.pages.drills;
 
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillController;
-import io.lifeboat.console.application.training.drill.DrillStatus;
+import io.lifeboat.console.application.training.drill.play.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
 import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.ui.kit.control.ActionButton;

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.pages.drills;
 
 import io.lifeboat.console.application.text.ClassMsg;
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;

@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.pages.drills;
 
 import io.lifeboat.console.application.text.OnCallMsg;
-import io.lifeboat.console.application.training.drill.DrillClock;
-import io.lifeboat.console.application.training.drill.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillClock;
+import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;

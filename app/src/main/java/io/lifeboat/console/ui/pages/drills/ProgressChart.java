@@ -4,7 +4,7 @@ import static io.lifeboat.console.ui.kit.theme.Pixels.snap;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ResultMsg;
-import io.lifeboat.console.application.training.drill.DrillHistory.Attempt;
+import io.lifeboat.console.application.training.drill.play.DrillHistory.Attempt;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.kit.theme.Fonts;

@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.pages.incidents;
 import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.drill.Drill;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.ui.kit.control.ActionButton;

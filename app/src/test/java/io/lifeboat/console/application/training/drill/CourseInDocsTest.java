@@ -2,6 +2,8 @@ package io.lifeboat.console.application.training.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

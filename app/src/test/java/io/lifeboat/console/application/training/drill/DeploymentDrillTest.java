@@ -2,6 +2,8 @@ package io.lifeboat.console.application.training.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;

@@ -3,6 +3,8 @@ package io.lifeboat.console.application.training.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

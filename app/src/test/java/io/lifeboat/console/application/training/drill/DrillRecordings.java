@@ -7,6 +7,8 @@ import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -26,6 +26,10 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.score.DrillReducer;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
 import java.util.List;
 
 /** A drill by facts that are made up: three nodes, n1 leads term 1 and dies. */
@@ -44,7 +48,7 @@ public final class DrillRun {
     return begun("the-leader-dies", text(), 7);
   }
 
-  static DrillRun begun(String name, String text, long seed) {
+  public static DrillRun begun(String name, String text, long seed) {
     DrillRun run = new DrillRun();
     run.facts.pause(2_000);
     run.script(new BeginDrill(name, seed, text));
@@ -52,7 +56,7 @@ public final class DrillRun {
   }
 
   /** A user's drill, which lists the one command that may be needed. */
-  static DrillRun withoutChecklist(String action) {
+  public static DrillRun withoutChecklist(String action) {
     String text =
         text()
             .replace("the-leader-dies", "mine")
@@ -60,7 +64,7 @@ public final class DrillRun {
     return begun("mine", text, 7);
   }
 
-  DrillRun elects(int node, long term) {
+  public DrillRun elects(int node, long term) {
     facts.ready(node, term);
     return this;
   }
@@ -75,7 +79,7 @@ public final class DrillRun {
     return this;
   }
 
-  DrillRun tell(Fact fact, String cause) {
+  public DrillRun tell(Fact fact, String cause) {
     facts.add(fact, cause);
     return this;
   }
@@ -95,7 +99,7 @@ public final class DrillRun {
     return done(give(command, Actor.OPERATOR), Outcome.Ok.PLAIN);
   }
 
-  DrillRun done(String id, Outcome outcome) {
+  public DrillRun done(String id, Outcome outcome) {
     facts.add(new Fact.CommandCompleted(new CommandId(id), outcome));
     return this;
   }
@@ -141,7 +145,7 @@ public final class DrillRun {
     return this;
   }
 
-  DrillRun fault(int node, FaultPhase phase) {
+  public DrillRun fault(int node, FaultPhase phase) {
     facts.fault("f9", FaultKind.FREEZE, node, phase, null);
     return this;
   }
@@ -166,7 +170,7 @@ public final class DrillRun {
   }
 
   /** Clients are not served for so many seconds. */
-  DrillRun outage(int seconds) {
+  public DrillRun outage(int seconds) {
     tell(new Fact.ServiceUnavailable(records().getLast().atMicros())).calm(seconds);
     return tell(new Fact.ServiceAvailable(seconds * 1_000L));
   }
@@ -183,7 +187,7 @@ public final class DrillRun {
     return reducer;
   }
 
-  DrillReducer.DrillProgress course() {
+  public DrillReducer.DrillProgress course() {
     return java.util.Objects.requireNonNull(fold().progress());
   }
 

@@ -12,6 +12,8 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
+import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import java.util.List;
 import java.util.stream.Stream;
 

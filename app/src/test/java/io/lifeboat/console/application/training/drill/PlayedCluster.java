@@ -108,11 +108,11 @@ public final class PlayedCluster implements Cluster {
   }
 
   /** A command of this kind has no effect until {@link #catchUp}. */
-  synchronized void delay(Class<? extends Command> kind) {
+  public synchronized void delay(Class<? extends Command> kind) {
     delayedKind = kind;
   }
 
-  synchronized void catchUp() {
+  public synchronized void catchUp() {
     delayed.run();
   }
 

@@ -1,6 +1,8 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
 import java.util.function.LongSupplier;
 
 /** Opens drills on a clock of the test's own. */

@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.drill.score.Checklist;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.console.application.training.drill.file.Drill;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

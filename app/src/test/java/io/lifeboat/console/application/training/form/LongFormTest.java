@@ -6,8 +6,8 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.check.Examples;
 import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.training.drill.Drill;
-import io.lifeboat.console.application.training.drill.DrillParser;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import org.junit.jupiter.api.Test;
 
 class LongFormTest {

@@ -6,8 +6,8 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.RehearsalMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillReducer;
 import io.lifeboat.console.application.training.drill.DrillRun;
+import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -22,7 +22,7 @@ import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.DrillReducer;
+import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.ui.shell.status.StatusModel.Tone;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,0 +1,325 @@
+package io.lifeboat.console.application.training.drill.debrief;
+
+import io.lifeboat.cluster.account.AccountSummary;
+import io.lifeboat.cluster.account.Requests;
+import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.alarm.AlarmTransition;
+import io.lifeboat.console.application.state.alarm.Pauses;
+import io.lifeboat.console.application.state.clients.ServiceHistory;
+import io.lifeboat.console.application.state.clients.ServiceMark;
+import io.lifeboat.console.application.state.narration.AccountFormatter;
+import io.lifeboat.console.application.state.timeline.ClientAvailability;
+import io.lifeboat.console.application.state.timeline.Interval;
+import io.lifeboat.console.application.state.timeline.LeadershipSpan;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.ReportMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.Standard;
+import io.lifeboat.console.application.training.drill.score.Diagnosis;
+import io.lifeboat.console.application.training.drill.score.DrillReducer;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.Holds;
+import io.lifeboat.console.application.training.drill.score.ObservedStore;
+import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
+import io.lifeboat.console.application.training.drill.score.StartedMalfunction;
+import io.lifeboat.console.application.training.drill.score.TaskState;
+import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
+import io.lifeboat.console.application.training.drill.score.TraineeAction;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The debrief of a drill: what the trainee saw and did next to what really happened. Times are in
+ * microseconds on one clock. Computed from the facts alone.
+ *
+ * @param seen alarms, tasks and the trainee's actions, sorted by time
+ * @param truth what really happened, in three lanes
+ * @param clients what the clients got over time
+ * @param account the same in sentences; empty without requests
+ * @param observed the changes that were seen in a cluster with its own tools
+ * @param solution the drill's solution, for the version of those tools that ran
+ */
+public record Debrief(
+    Drill drill,
+    DrillScore score,
+    long fromMicros,
+    long toMicros,
+    Holds holds,
+    List<Mark> seen,
+    List<Span> truth,
+    ServiceHistory clients,
+    List<Text> account,
+    List<TaskState> tasks,
+    List<Effect> effects,
+    List<Text> observed,
+    List<String> solution) {
+
+  /** The maximum number of consequences shown for an action. */
+  private static final int CONSEQUENCES = 8;
+
+  private static final KeysByName<ClientAvailability> SERVICE_SPANS =
+      KeysByName.of(ClientAvailability.class, DrillMsg.class, "span-*");
+  private static final KeysByName<TraineeAction.Rating> RATINGS =
+      KeysByName.of(TraineeAction.Rating.class, DrillMsg.class, "worth-*");
+
+  public Debrief {
+    seen = List.copyOf(seen);
+    truth = List.copyOf(truth);
+    account = List.copyOf(account);
+    tasks = List.copyOf(tasks);
+    effects = List.copyOf(effects);
+    observed = List.copyOf(observed);
+    solution = List.copyOf(solution);
+  }
+
+  /** An event that the trainee saw, or an action. */
+  public enum Seen {
+    ALARM,
+    CUE,
+    ACKNOWLEDGEMENT,
+    DIAGNOSIS,
+    ACTION,
+    HOLD
+  }
+
+  /**
+   * One moment.
+   *
+   * @param good null when it is neither good nor bad
+   */
+  public record Mark(long atMicros, Seen kind, Text words, @Nullable Boolean good) {}
+
+  /** A lane in the timeline of what really happened. */
+  public enum Lane {
+    BROKEN,
+    LEADER,
+    SERVICE
+  }
+
+  /**
+   * A period of time.
+   *
+   * @param bad whether it is undesirable
+   */
+  public record Span(long fromMicros, long toMicros, Lane lane, Text words, boolean bad) {}
+
+  /**
+   * The effect of an action.
+   *
+   * @param consequences facts that name the action as their cause
+   */
+  public record Effect(Text words, Text worth, List<Text> consequences) {
+    public Effect {
+      consequences = List.copyOf(consequences);
+    }
+  }
+
+  /** The time on the drill's clock, which stands still during a hold. */
+  public long elapsedMicros(long atMicros) {
+    return holds.elapsedMicros(
+        fromMicros, Math.clamp(atMicros, fromMicros, Math.max(fromMicros, toMicros)));
+  }
+
+  /** The marks of the clients' chart that are not the policy's, oldest first. */
+  public List<ServiceMark> chartMarks() {
+    return clients.marks().stream()
+        .filter(mark -> mark.kind() != ServiceMark.Kind.POLICY)
+        .sorted(Comparator.comparingLong(ServiceMark::atMicros))
+        .toList();
+  }
+
+  /** Creates the debrief of a finished drill. */
+  public static Debrief of(DrillReducer reducer, DrillProgress progress) {
+    Long ended = progress.time().endMicros();
+    long to = ended == null ? progress.time().nowMicros() : ended;
+    Requests due = requestsOnTheClock(reducer.actualState().client().account(), progress, to);
+    return new Debrief(
+        progress.drill(),
+        ScoreCalculator.of(progress),
+        progress.time().begunMicros(),
+        to,
+        progress.time().holds(),
+        seen(reducer, progress, to),
+        truth(reducer, progress, to),
+        clients(reducer.traineeState(), progress, to),
+        due.counts().ended() == 0 ? List.of() : AccountFormatter.sentences(AccountSummary.of(due)),
+        progress.tasks(),
+        effects(reducer.actualState(), progress),
+        progress.data().store().changes().stream()
+            .map(change -> describe(change, progress))
+            .toList(),
+        EngineAdapters.of(reducer.actualState())
+            .forInstalledVersion(progress.drill().solution(), reducer.actualState()));
+  }
+
+  /** Like the chart and the times, the figures leave out a hold. */
+  private static Requests requestsOnTheClock(
+      ServiceAccount account, DrillProgress progress, long to) {
+    return account.slotsBetween(progress.time().begunMicros(), to).stream()
+        .filter(
+            slot ->
+                progress.time().holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
+        .map(ServiceAccount.Slot::requests)
+        .reduce(Requests.NONE, Requests::plus);
+  }
+
+  /** Commands in a terminal are known only by the changes that they made. */
+  private static ServiceHistory clients(ConsoleState trainee, DrillProgress progress, long to) {
+    ServiceHistory seen = ServiceHistory.between(trainee, progress.time().begunMicros(), to);
+    Stream<ServiceMark> changes =
+        progress.data().store().changes().stream()
+            .map(each -> new ServiceMark(each.atMicros(), ServiceMark.Kind.COMMAND, each.words()));
+    return new ServiceHistory(
+        seen.fromMicros(), to, seen.bars(), Stream.concat(seen.marks().stream(), changes).toList());
+  }
+
+  private static Text describe(ObservedStore.Change change, DrillProgress progress) {
+    long elapsed =
+        progress.time().holds().elapsedMicros(progress.time().begunMicros(), change.atMicros());
+    return Text.of(DrillMsg.OBSERVED, elapsed / 1e6, change.words());
+  }
+
+  // What the trainee saw
+
+  private static List<Mark> seen(DrillReducer reducer, DrillProgress progress, long to) {
+    List<Mark> marks = new ArrayList<>();
+    for (AlarmTransition each : reducer.traineeState().alarms().history()) {
+      boolean within = each.atMicros() >= progress.time().begunMicros() && each.atMicros() <= to;
+      if (within && each.reason() == AlarmTransition.Reason.RAISED) {
+        marks.add(new Mark(each.atMicros(), Seen.ALARM, each.title(), null));
+      }
+    }
+    for (TaskState task : progress.tasks()) {
+      Long given = task.givenMicros();
+      if (given != null && task.task().standard() instanceof Standard.Timed) {
+        marks.add(
+            new Mark(
+                given,
+                Seen.CUE,
+                Text.of(
+                    DrillMsg.MARK_CUE,
+                    DrillFormatter.taskNumber(progress.drill(), task.task().id())),
+                task.stage() == Stage.MET));
+      }
+    }
+    for (DrillReducer.Acknowledgement each : progress.response().acknowledged()) {
+      Text label = Text.of(DrillMsg.MARK_ACKNOWLEDGED, DrillFormatter.acknowledgement(each));
+      marks.add(new Mark(each.atMicros(), Seen.ACKNOWLEDGEMENT, label, true));
+    }
+    for (Diagnosis each : progress.response().diagnoses()) {
+      Boolean right = each.verdict() == Diagnosis.Verdict.INCOMPLETE ? null : each.right();
+      marks.add(new Mark(each.atMicros(), Seen.DIAGNOSIS, DrillFormatter.verdict(each), right));
+    }
+    for (TraineeAction each : progress.response().actions()) {
+      Text label = Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each));
+      marks.add(new Mark(each.atMicros(), Seen.ACTION, label, isBeneficial(each)));
+    }
+    for (Pauses.Pause hold : progress.time().holds().all()) {
+      long from = Math.max(hold.fromMicros(), progress.time().begunMicros());
+      Duration length = Duration.ofMillis((Math.min(hold.untilMicros(), to) - from) / 1_000);
+      if (length.isPositive()) {
+        marks.add(new Mark(from, Seen.HOLD, Text.of(ReportMsg.DEBRIEF_HELD, length), null));
+      }
+    }
+    marks.sort(Comparator.comparingLong(Mark::atMicros));
+    return marks;
+  }
+
+  /** Null when the action is neither good nor bad. */
+  public static @Nullable Boolean isBeneficial(TraineeAction action) {
+    if (action.endangered()) {
+      return false;
+    }
+    return switch (action.worth()) {
+      case NEEDED -> true;
+      case UNNECESSARY, SAFETY_LEVER -> false;
+      case LOOKED, REFUSED -> null;
+    };
+  }
+
+  // What really happened
+
+  private static List<Span> truth(DrillReducer reducer, DrillProgress progress, long to) {
+    ConsoleState truth = reducer.actualState();
+    List<Span> spans = new ArrayList<>();
+    for (StartedMalfunction each : progress.malfunctions()) {
+
+      spans.add(
+          new Span(
+              each.atMicros(),
+              new MalfunctionEnd(reducer, progress, each, to).micros(),
+              Lane.BROKEN,
+              MalfunctionKind.describe(each.kind().word(), each.nodes()),
+              true));
+    }
+    for (Interval<LeadershipSpan> each :
+        truth.timeline().leadership().within(progress.time().begunMicros(), to)) {
+      NodeId leader = each.value().leader();
+      spans.add(
+          new Span(
+              Math.max(progress.time().begunMicros(), each.fromMicros()),
+              Math.min(to, each.endMicros(to)),
+              Lane.LEADER,
+              leader == null
+                  ? Text.of(DrillMsg.SPAN_NO_LEADER)
+                  : Text.of(DrillMsg.SPAN_LEADER, leader, String.valueOf(each.value().term())),
+              leader == null));
+    }
+    for (Interval<ClientAvailability> each :
+        truth.timeline().clients().within(progress.time().begunMicros(), to)) {
+      boolean bad = each.value() == ClientAvailability.UNAVAILABLE;
+      spans.add(
+          new Span(
+              Math.max(progress.time().begunMicros(), each.fromMicros()),
+              Math.min(to, each.endMicros(to)),
+              Lane.SERVICE,
+              SERVICE_SPANS.text(each.value()),
+              bad));
+    }
+    return spans;
+  }
+
+  // The effects of actions
+
+  private static List<Effect> effects(ConsoleState truth, DrillProgress progress) {
+    List<Effect> effects = new ArrayList<>();
+    for (TraineeAction action : progress.response().actions()) {
+      List<Text> consequences =
+          truth.events().stream()
+              .filter(each -> action.id().equals(each.cause()))
+              .filter(each -> each.category() != ClusterEvent.Category.COMMAND)
+              .filter(each -> each.category() != ClusterEvent.Category.FAULT)
+              .map(ClusterEvent::title)
+              .distinct()
+              .limit(CONSEQUENCES)
+              .toList();
+      if (action.outcome() instanceof Outcome.Fail fail) {
+        consequences = List.of(Text.of(DrillMsg.TASK_LINE, Phrases.toText(fail.explanation())));
+      }
+      effects.add(new Effect(DrillFormatter.action(action), describeRating(action), consequences));
+    }
+    return effects;
+  }
+
+  /** How the action counts, as the end of a sentence. */
+  public static Text describeRating(TraineeAction action) {
+    if (action.endangered()) {
+      return Text.of(DrillMsg.WORTH_ENDANGERED);
+    }
+    return RATINGS.text(action.worth());
+  }
+}

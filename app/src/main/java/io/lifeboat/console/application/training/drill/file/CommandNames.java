@@ -1,0 +1,61 @@
+package io.lifeboat.console.application.training.drill.file;
+
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.lifeboat.cluster.command.Arguments;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description.Targets;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** The stable names of commands, as stored in recordings. */
+public final class CommandNames {
+  /** It has no {@linkplain #targets targets}, because it changes the whole cluster. */
+  static final String RECOVER_QUORUM = "recover-quorum";
+
+  /** Every command of an operator, except entries of the logbook. */
+  static final List<String> ALL = all();
+
+  private CommandNames() {}
+
+  private static List<String> all() {
+    List<String> words = new ArrayList<>();
+    List.of(OperatorCommand.class, SwitchCommand.class, NemesisCommand.class)
+        .forEach(group -> collect(group, words));
+    return List.copyOf(words);
+  }
+
+  private static void collect(Class<?> group, List<String> words) {
+    for (Class<?> kind : group.getPermittedSubclasses()) {
+      if (kind.isInterface()) {
+        collect(kind, words);
+      } else {
+        words.add(nameOf(kind));
+      }
+    }
+  }
+
+  private static String nameOf(Class<?> kind) {
+    return Objects.requireNonNull(kind.getAnnotation(JsonTypeName.class), kind.getName()).value();
+  }
+
+  /** The name, such as "start". */
+  public static String of(Command command) {
+    return nameOf(command.getClass());
+  }
+
+  /** The affected nodes; empty for the whole cluster. */
+  public static List<NodeId> targets(Command command) {
+    CommandKind kind = CommandKind.of(command);
+    Targets targets = kind.description().targets();
+    boolean affectsAll = kind == CommandKind.RECOVER_QUORUM || kind == CommandKind.BRIDGE;
+    return !affectsAll && (targets.isNode() || targets == Targets.NEW_NODE)
+        ? List.of(Arguments.of(command).node())
+        : List.of();
+  }
+}

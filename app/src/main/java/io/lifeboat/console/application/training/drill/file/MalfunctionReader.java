@@ -1,0 +1,86 @@
+package io.lifeboat.console.application.training.drill.file;
+
+import io.lifeboat.cluster.format.Mistakes;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
+import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.scenario.ObjectReader;
+import io.lifeboat.cluster.scenario.StepKinds;
+import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.training.drill.file.Drill.InitialCluster;
+import io.lifeboat.console.application.training.drill.file.Drill.Limits;
+import java.util.List;
+
+/** Reads the malfunctions of a drill. */
+final class MalfunctionReader {
+  private static final int MAX = DrillParser.MAX_MALFUNCTIONS;
+
+  private static final Property<Shape.Words<MalfunctionKind>> KIND =
+      Property.constant("kind", MalfunctionKind.class);
+  private static final Property<Shape.ListOf> STEPS = steps("steps", 1);
+  private static final Property<Shape.Whole> REPAIRED_AFTER =
+      Property.whole("repairedAfterMs", 0, DrillParser.MAX_TIME_MS, 0);
+  private static final Shape.Obj MALFUNCTION =
+      Shape.Obj.of(FileError.A_MALFUNCTION.of(), KIND, STEPS, REPAIRED_AFTER);
+
+  private static final Property<Shape.Whole> COUNT = Property.whole("draw", 1, MAX, 1);
+  private static final Property<Shape.ListOf> OF =
+      Property.list(
+          "of", MALFUNCTION, 2, MAX, FileError.LIST_AT_LEAST.of(2, FileError.MALFUNCTIONS.of()));
+  private static final Shape.Obj DRAW = Shape.Obj.of(FileError.A_DRAW.of(), COUNT, OF);
+
+  static final Property<Shape.ListOf> MALFUNCTIONS =
+      Property.list(
+          "malfunctions",
+          Shape.AnyOf.of(MALFUNCTION, DRAW),
+          1,
+          MAX,
+          FileError.LIST_FROM_TO.of(1, MAX, FileError.MALFUNCTIONS.of()));
+
+  private final InitialCluster initialCluster;
+  private final Limits limits;
+
+  MalfunctionReader(InitialCluster initialCluster, Limits limits) {
+    this.initialCluster = initialCluster;
+    this.limits = limits;
+  }
+
+  static Property<Shape.ListOf> steps(String name, int least) {
+    int most = DrillParser.MAX_STEPS;
+    return Property.list(
+        name,
+        StepKinds.TIMED,
+        least,
+        most,
+        FileError.LIST_FROM_TO.of(least, most, FileError.STEPS.of()));
+  }
+
+  List<MalfunctionPool> read(ObjectReader drill) {
+    return drill.list(MALFUNCTIONS).stream().map(each -> readPool(each, drill.mistakes())).toList();
+  }
+
+  private MalfunctionPool readPool(Located value, Mistakes mistakes) {
+    if (!(value instanceof Located.Obj object && object.fields().containsKey(OF.name()))) {
+      return MalfunctionPool.always(readMalfunction(value, mistakes));
+    }
+    ObjectReader draw = ObjectReader.of(value, DRAW, mistakes);
+    List<Malfunction> set =
+        draw.list(OF).stream().map(each -> readMalfunction(each, mistakes)).toList();
+    return new MalfunctionPool(
+        (int) draw.wholeNumberUpTo(COUNT, set.isEmpty() ? MAX : set.size()), set);
+  }
+
+  private Malfunction readMalfunction(Located value, Mistakes mistakes) {
+    ObjectReader fields = ObjectReader.of(value, MALFUNCTION, mistakes);
+    MalfunctionKind kind = fields.word(KIND);
+    StepKinds.Context context =
+        new StepKinds.Context(initialCluster.nodes(), limits.timeMs(), initialCluster.workload());
+    return fields.locate(
+        new Malfunction(
+            kind,
+            StepKinds.readAll(fields.list(STEPS), context, mistakes),
+            fields.wholeNumberUpTo(REPAIRED_AFTER, limits.timeMs())),
+        fields.place(KIND));
+  }
+}

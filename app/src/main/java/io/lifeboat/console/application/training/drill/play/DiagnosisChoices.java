@@ -1,0 +1,67 @@
+package io.lifeboat.console.application.training.drill.play;
+
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.MalfunctionKind.Family;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * The kinds from which a trainee chooses: the actual ones, similar ones, and a family that does not
+ * occur. The families are filled evenly, so that the list does not give the answer away.
+ */
+final class DiagnosisChoices {
+  private static final int USUAL_SIZE = 6;
+  private static final int MIN_WRONG = 3;
+
+  /** These would only repeat another choice, or do not exist on most engines. */
+  private static final Set<MalfunctionKind> NEVER_ADDED =
+      Set.of(
+          MalfunctionKind.LEADER_KILLED,
+          MalfunctionKind.NODE_STOPPED,
+          MalfunctionKind.QUOTA_EXCEEDED);
+
+  private DiagnosisChoices() {}
+
+  /** For a trainee on call, whose complaint would single out one of a few choices. */
+  static List<MalfunctionKind> all(Collection<MalfunctionKind> actual) {
+    return of(actual, 0, MalfunctionKind.values().length);
+  }
+
+  /** The same for the same malfunctions and seed, and sorted by family. */
+  static List<MalfunctionKind> of(Collection<MalfunctionKind> actual, long seed) {
+    return of(actual, seed, USUAL_SIZE);
+  }
+
+  private static List<MalfunctionKind> of(
+      Collection<MalfunctionKind> actual, long seed, int leastSize) {
+    Set<MalfunctionKind> chosen = EnumSet.noneOf(MalfunctionKind.class);
+    actual.forEach(kind -> chosen.add(kind.isDeath() ? MalfunctionKind.NODE_KILLED : kind));
+    int size = Math.max(leastSize, chosen.size() + MIN_WRONG);
+    List<MalfunctionKind> rest = new ArrayList<>(List.of(MalfunctionKind.values()));
+    rest.removeIf(kind -> chosen.contains(kind) || NEVER_ADDED.contains(kind));
+    Collections.shuffle(rest, new SplittableRandom(seed));
+    Comparator<MalfunctionKind> emptiestFamily =
+        Comparator.comparingLong(kind -> count(chosen, kind.family()));
+    while (chosen.size() < size && !rest.isEmpty()) {
+      boolean hasDecoy = chosen.stream().anyMatch(kind -> count(actual, kind.family()) == 0);
+      MalfunctionKind next =
+          rest.stream()
+              .filter(kind -> (count(chosen, kind.family()) > 0) == hasDecoy)
+              .min(emptiestFamily)
+              .orElse(rest.getFirst());
+      rest.remove(next);
+      chosen.add(next);
+    }
+    return List.copyOf(chosen);
+  }
+
+  private static long count(Collection<MalfunctionKind> kinds, Family family) {
+    return kinds.stream().filter(kind -> kind.family() == family).count();
+  }
+}

@@ -1,0 +1,257 @@
+package io.lifeboat.console.application.training.drill.play;
+
+import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.cluster.text.NotTextException;
+import io.lifeboat.cluster.text.RejectedFile;
+import io.lifeboat.cluster.text.TextFile;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The results of a trainee's drills: a file with one line of JSON for each, oldest first. Lines are
+ * only appended. When there are more than {@value #MAX_LINES}, the older half is moved to another
+ * file. Unreadable lines are kept and counted.
+ */
+public final class DrillHistory {
+  static final int MAX_LINES = 2_000;
+
+  private static final long MAX_BYTES = 4L * 1024 * 1024;
+  private static final int MAX_NAME = 60;
+  private static final byte[] BREAK = {'\n'};
+
+  /** The replacement character for bytes that cannot be decoded. */
+  private static final char UNKNOWN = '\uFFFD';
+
+  private static final Logger log = LoggerFactory.getLogger(DrillHistory.class);
+  private static final ObjectReader READER =
+      JsonMappers.ONE_LINE
+          .readerFor(Attempt.class)
+          .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
+
+  private final Path file;
+
+  public DrillHistory(Path file) {
+    this.file = file;
+  }
+
+  /** The history in a user's data folder. */
+  public static DrillHistory in(Path data) {
+    return new DrillHistory(data.resolve("drill-history.jsonl"));
+  }
+
+  /**
+   * The result of one drill.
+   *
+   * @param at when it ended, such as "2026-11-23T17:02:00Z"
+   * @param end why it ended, such as "done"
+   * @param name the name of the trainee, or null
+   * @param passed null in the lines of versions without a pass mark
+   */
+  public record Attempt(
+      String at,
+      String drill,
+      long seed,
+      int points,
+      int of,
+      String end,
+      @Nullable Double acknowledgeSeconds,
+      @Nullable Double diagnoseSeconds,
+      @Nullable Double restoreSeconds,
+      @Nullable String name,
+      @Nullable Boolean passed) {
+
+    static Attempt of(DrillScore score, Instant at, @Nullable String name) {
+      return new Attempt(
+          at.toString(),
+          score.drill(),
+          score.seed(),
+          score.points(),
+          score.of(),
+          String.valueOf(score.end()).toLowerCase(Locale.ROOT).replace('_', '-'),
+          seconds(score.times().acknowledgeMicros()),
+          seconds(score.times().diagnoseMicros()),
+          seconds(score.times().restoreMicros()),
+          name == null || name.isBlank()
+              ? null
+              : name.strip().substring(0, Math.min(MAX_NAME, name.strip().length())),
+          score.passed());
+    }
+
+    private static @Nullable Double seconds(@Nullable Long micros) {
+      return micros == null ? null : (Double) (Math.round(micros / 1e4) / 1e2);
+    }
+
+    /** Whether the drill ran to its end, and was not ended early by someone. */
+    public boolean wasCompleted() {
+      return !end.equals("given-up");
+    }
+
+    public boolean wasPassed() {
+      return passed == null ? wasCompleted() && percent() >= Drill.USUAL_PASS_PERCENT : passed;
+    }
+
+    /** The score from 0 to 100. */
+    public int percent() {
+      return of == 0 ? 0 : points * 100 / of;
+    }
+  }
+
+  /**
+   * The content of the file.
+   *
+   * @param unreadable how many lines cannot be read
+   */
+  public record LoadResult(List<Attempt> done, int unreadable) {
+    public LoadResult {
+      done = List.copyOf(done);
+    }
+  }
+
+  /** Reads the file. A missing file is empty. */
+  public synchronized LoadResult load() {
+    List<Attempt> done = new ArrayList<>();
+    int unreadable = 0;
+    for (String line : lines()) {
+      if (line.isBlank()) {
+        continue;
+      }
+      Attempt read = read(line);
+      if (read == null) {
+        unreadable++;
+      } else {
+        done.add(read);
+      }
+    }
+    return new LoadResult(done, unreadable);
+  }
+
+  /**
+   * Adds a result.
+   *
+   * @throws IOException when the file cannot be written
+   */
+  synchronized void add(Attempt one) throws IOException {
+    Path folder = file.toAbsolutePath().getParent();
+    if (folder != null) {
+      Files.createDirectories(folder);
+    }
+    byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    if (bytes.length > MAX_BYTES) {
+      log.warn("The history of drills was too large and is now {}", RejectedFile.moveAside(file));
+      bytes = new byte[0];
+    }
+    List<String> lines = lines(bytes);
+    if (lines.size() >= MAX_LINES) {
+      archiveOlderHalf(lines, isValidText(lines));
+      bytes = BREAK;
+    } else if (TextFile.detectUtf16(bytes) != null && isValidText(lines)) {
+      // New lines are in UTF-8, so the whole file must be.
+      replace(lines);
+      bytes = BREAK;
+    }
+    boolean torn = bytes.length > 0 && bytes[bytes.length - 1] != '\n';
+    Files.writeString(
+        file,
+        (torn ? "\n" : "") + JsonMappers.ONE_LINE.writeValueAsString(one) + "\n",
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
+  }
+
+  /** Moves the older half to the second file, after the lines that are already there. */
+  private void archiveOlderHalf(List<String> lines, boolean isExact) throws IOException {
+    int half = lines.size() / 2;
+    if (isExact) {
+      Files.write(
+          file.resolveSibling(file.getFileName() + ".old"),
+          lines.subList(0, half),
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
+    } else {
+      log.warn(
+          "The history of drills is not all UTF-8 and is now {}", RejectedFile.moveAside(file));
+    }
+    replace(lines.subList(half, lines.size()));
+  }
+
+  private void replace(List<String> lines) throws IOException {
+    Path next = file.resolveSibling(file.getFileName() + ".part");
+    Files.write(next, lines);
+    Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  private List<String> lines() {
+    try {
+      if (Files.exists(file) && Files.size(file) > MAX_BYTES) {
+        log.warn("The history of drills is larger than it can be: {}", file);
+        return List.of();
+      }
+      return lines(Files.readAllBytes(file));
+    } catch (NoSuchFileException e) {
+      log.debug("No drill was done yet: {}", file, e);
+      return List.of();
+    } catch (IOException e) {
+      log.warn("The history of drills cannot be read: {}", file, e);
+      return List.of();
+    }
+  }
+
+  /** A line in another encoding, or an incomplete one, does not affect the others. */
+  private static List<String> lines(byte[] bytes) {
+    String text;
+    try {
+      text = TextFile.decode(bytes);
+    } catch (NotTextException e) {
+      log.debug("Not all of the history of drills is text", e);
+      text = new String(bytes, StandardCharsets.UTF_8);
+    }
+    return text.lines().toList();
+  }
+
+  /** Whether the whole file is valid text. */
+  private static boolean isValidText(List<String> lines) {
+    return lines.stream().noneMatch(line -> line.indexOf(UNKNOWN) >= 0);
+  }
+
+  private static @Nullable Attempt read(String line) {
+    if (line.indexOf(UNKNOWN) >= 0) {
+      return null;
+    }
+    try {
+      if (!(JsonMappers.ONE_LINE.readTree(line) instanceof ObjectNode fields)) {
+        return null;
+      }
+      fields.putIfAbsent("passed", fields.nullNode());
+      Attempt done = READER.readValue(fields);
+      boolean isValid =
+          done != null
+              && done.drill() != null
+              && done.at() != null
+              && done.end() != null
+              && done.of() >= 0
+              && done.points() >= 0
+              && done.points() <= done.of();
+      return isValid ? done : null;
+    } catch (JacksonException e) {
+      log.debug("A line of the history of drills is not as it should be: {}", line, e);
+      return null;
+    }
+  }
+}

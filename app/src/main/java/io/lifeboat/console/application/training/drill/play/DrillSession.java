@@ -1,0 +1,553 @@
+package io.lifeboat.console.application.training.drill.play;
+
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.concurrent.Threads;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.console.application.command.ScenarioCompatibility;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillTask;
+import io.lifeboat.console.application.training.drill.file.Malfunction;
+import io.lifeboat.console.application.training.drill.file.Standard;
+import io.lifeboat.console.application.training.drill.play.DrillStatus.Phase;
+import io.lifeboat.console.application.training.drill.score.Checklist;
+import io.lifeboat.console.application.training.drill.score.DrillReducer;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
+import io.lifeboat.console.application.training.drill.score.TaskState;
+import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs one drill on a cluster, on its own thread, {@code drill}. It waits for the initial state,
+ * starts the malfunctions, gives the tasks and checks the limits. The caller starts and closes the
+ * cluster. Everything that counts is in the logbook, and the score is computed from the facts.
+ *
+ * <p>Its queue of facts is bounded. When it is full, new facts are dropped and counted, and the
+ * score says so.
+ */
+public final class DrillSession implements PlayableDrill, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(DrillSession.class);
+  private static final int QUEUE = 65_536;
+  private static final int BATCH = 2_048;
+  private static final long TICK_MS = 50;
+  private static final long CLOSE_LIMIT_MS = 2_000;
+  private static final long NANOS_PER_MICRO = 1_000;
+
+  /**
+   * The longest time a fact may take to arrive. An alarm that is due waits this long for late
+   * facts.
+   */
+  private static final long LATENESS_MICROS = 50_000;
+
+  /** A cluster that serves no client this long after the drill starts is unlikely to recover. */
+  private static final long READY_LIMIT_MICROS = 90_000_000;
+
+  /** The preparation ends this long after the outcome of its last command. */
+  private static final long REST_MICROS = 1_500_000;
+
+  private static final long ANSWER_LIMIT_MICROS = 30_000_000;
+  private static final int WRITE_RETRIES = 5;
+  private static final Executor RETRY_LATER =
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+
+  private final Cluster cluster;
+  private final Drill drill;
+  private final long seed;
+  private final LongSupplier nanoTime;
+  private final DrillDirector director;
+  private final AutoCloseable subscription;
+  private final Thread thread;
+  private final BlockingQueue<FactRecord> inbox = new ArrayBlockingQueue<>(QUEUE);
+  private final AtomicLong dropped = new AtomicLong();
+  private final AtomicInteger unanswered = new AtomicInteger();
+  private final AtomicReference<@Nullable String> trainee = new AtomicReference<>();
+  private final DrillClock clock;
+
+  private final List<MalfunctionKind> drawnKinds;
+  private volatile boolean isBriefing;
+  private volatile boolean hasInjectedAll;
+  private volatile boolean closing;
+  private volatile Runnable onChange = () -> {};
+  private volatile DrillStatus status;
+  private volatile DrillReducer reducer = DrillReducer.initial();
+
+  // Used on the drill's thread
+  private Phase phase = Phase.WAITING;
+  private @Nullable Text obstacle;
+  private long openedNanos;
+  private long heardMicros;
+  private long heardNanos;
+  private long awakeNanos = System.nanoTime();
+  private boolean hasFirstWrite;
+  private long restSince;
+  private long answersUntil;
+  private boolean planned;
+  private Set<MalfunctionKind> choicesFor = Set.of();
+  private List<MalfunctionKind> choices = List.of();
+
+  private DrillSession(
+      Cluster cluster, Drill drill, long seed, LongSupplier nanoTime, boolean isBriefing) {
+    this.cluster = cluster;
+    this.drill = drill;
+    this.seed = seed;
+    this.nanoTime = nanoTime;
+    this.isBriefing = isBriefing;
+    this.clock = new DrillClock(isBriefing && drill.isOnCall());
+    this.drawnKinds = drill.selectMalfunctions(seed).stream().map(Malfunction::kind).toList();
+    this.status = createView(reducer, 0);
+    this.director = new DrillDirector(drill, seed, this::submit);
+    this.openedNanos = nanoTime.getAsLong();
+    this.heardNanos = openedNanos;
+    this.thread = Thread.ofPlatform().daemon().name("drill").unstarted(this::run);
+    this.subscription =
+        cluster.subscribe(
+            record -> {
+              if (!inbox.offer(record)) {
+                dropped.incrementAndGet();
+              }
+            });
+  }
+
+  /** Opens a drill. Do this before the cluster starts, or the first facts will be missed. */
+  public static DrillSession of(Cluster cluster, Drill drill, long seed) {
+    return of(cluster, drill, seed, System::nanoTime, false);
+  }
+
+  /** Like {@link #of}, but the drill waits for {@link #begin}. */
+  public static DrillSession withBriefing(Cluster cluster, Drill drill, long seed) {
+    return of(cluster, drill, seed, System::nanoTime, true);
+  }
+
+  public static DrillSession of(
+      Cluster cluster, Drill drill, long seed, LongSupplier nanoTime, boolean isBriefing) {
+    DrillSession session = new DrillSession(cluster, drill, seed, nanoTime, isBriefing);
+    session.thread.start();
+    return session;
+  }
+
+  public Drill drill() {
+    return drill;
+  }
+
+  public long seed() {
+    return seed;
+  }
+
+  /** The state of the drill as the trainee may see it. Thread-safe. */
+  @Override
+  public DrillStatus status() {
+    return status;
+  }
+
+  /** The complete state, for the debrief. Thread-safe. */
+  public DrillReducer reducer() {
+    return reducer;
+  }
+
+  /**
+   * Sets a listener that is called on the drill's thread after every change. It must neither block
+   * nor throw.
+   */
+  public void setOnChange(Runnable listener) {
+    onChange = listener;
+  }
+
+  // Actions of the trainee
+
+  /** Ends the briefing. The drill starts as soon as its cluster is ready. */
+  public void begin() {
+    isBriefing = false;
+  }
+
+  /** Shows the next hint for a task, if there is one. */
+  @Override
+  public void takeHint(String task) {
+    takeHint(task, null);
+  }
+
+  /** Takes a hint for a named member of a team. */
+  public void takeHint(String task, @Nullable String name) {
+    DrillProgress progress = reducer.progress();
+    if (progress == null) {
+      return;
+    }
+    progress.tasks().stream()
+        .filter(each -> each.task().id().equals(task) && each.stage() != Stage.WAITING)
+        .filter(each -> each.hints() < each.task().hints().size())
+        .findFirst()
+        .ifPresent(
+            each -> submitLogbookEntry(new LogbookCommand.TakeHint(task, each.hints() + 1), name));
+  }
+
+  /** Submits a diagnosis. */
+  @Override
+  public void diagnose(MalfunctionKind kind, List<NodeId> nodes) {
+    diagnose(kind, nodes, null);
+  }
+
+  /** Submits the diagnosis of a named member of a team. */
+  public void diagnose(MalfunctionKind kind, List<NodeId> nodes, @Nullable String name) {
+    if (status.phase() == Phase.RUNNING) {
+      submitLogbookEntry(
+          new LogbookCommand.Diagnose(kind.word(), kind.isNodeSpecific() ? nodes : List.of()),
+          name);
+    }
+  }
+
+  /** Has the cluster judged as it is. Before the last malfunction, that ends the drill early. */
+  @Override
+  public void giveUp() {
+    giveUp(null);
+  }
+
+  /** Ends the drill for a named member of a team. */
+  public void giveUp(@Nullable String name) {
+    if (status.phase() == Phase.RUNNING) {
+      submitLogbookEntry(
+          new LogbookCommand.EndDrill(hasInjectedAll ? DrillEnd.FINISHED : DrillEnd.GIVEN_UP),
+          name);
+    }
+  }
+
+  @Override
+  public void setTrainee(String name) {
+    trainee.set(name);
+  }
+
+  public DrillClock clock() {
+    return clock;
+  }
+
+  /** The cluster accepts entries only after it has started. */
+  private void submitPendingEntries() {
+    String name = trainee.getAndSet(null);
+    if (name != null && !name.isBlank()) {
+      submitLogbookEntry(new LogbookCommand.Attend(name, true), null);
+    }
+    clock.takeRequest().ifPresent(this::submit);
+  }
+
+  private void submitLogbookEntry(LogbookCommand entry, @Nullable String name) {
+    cluster
+        .submit(entry, Actor.OPERATOR, name)
+        .outcome()
+        .whenComplete((outcome, error) -> log.debug("{}: {}", entry, outcome, error));
+  }
+
+  private CommandId submit(Command command) {
+    return submit(command, phase == Phase.PREPARING ? WRITE_RETRIES : 0);
+  }
+
+  /** A busy machine may fail a prepared write, and a malfunction would then find no value. */
+  private CommandId submit(Command command, int retries) {
+    unanswered.incrementAndGet();
+    Submission submission = cluster.submit(command, Actor.SCRIPT);
+    submission
+        .outcome()
+        .whenComplete(
+            (outcome, error) -> {
+              if (retries > 0
+                  && command instanceof OperatorCommand.ClientWrite
+                  && !(outcome instanceof Outcome.Ok)) {
+                RETRY_LATER.execute(() -> retry(command, retries - 1));
+              } else {
+                unanswered.decrementAndGet();
+              }
+              log.debug("{} {}: {}", submission.id(), command, outcome, error);
+            });
+    return submission.id();
+  }
+
+  private void retry(Command command, int retries) {
+    if (!closing) {
+      submit(command, retries);
+    }
+    unanswered.decrementAndGet();
+  }
+
+  // The drill's thread
+
+  private void run() {
+    List<FactRecord> batch = new ArrayList<>(BATCH);
+    try {
+      while (!closing) {
+        FactRecord first = inbox.poll(TICK_MS, TimeUnit.MILLISECONDS);
+        if (first != null) {
+          batch.add(first);
+          inbox.drainTo(batch, BATCH - 1);
+        }
+        batch.forEach(this::onFact);
+        batch.clear();
+        tick(nowMicros());
+      }
+    } catch (InterruptedException e) {
+      log.debug("The drill was ended", e);
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      log.error("LB-007: the drill cannot go on", e);
+      obstacle = Text.of(DrillMsg.OBSTACLE_FAULT, e.toString());
+      phase = Phase.FAILED;
+      updateView(reducer, nowMicros());
+    }
+  }
+
+  private void onFact(FactRecord record) {
+    heardMicros = Math.max(heardMicros, record.atMicros());
+    heardNanos = nanoTime.getAsLong();
+    hasFirstWrite = hasFirstWrite || record.fact() instanceof Fact.FirstWriteAcknowledged;
+    director.accept(record);
+    clock.accept(record.fact());
+    reducer = reducer.next(record);
+  }
+
+  private long nowMicros() {
+    // After a sleep the time is not estimated: the facts say first that the machine slept.
+    long gapNanos = System.nanoTime() - awakeNanos;
+    awakeNanos += gapNanos;
+    if (gapNanos >= TimeUnit.MILLISECONDS.toNanos(Fact.MachinePaused.SLEEP_MS)) {
+      heardNanos = nanoTime.getAsLong();
+      openedNanos += gapNanos;
+    }
+    return heardMicros + (nanoTime.getAsLong() - heardNanos) / NANOS_PER_MICRO;
+  }
+
+  private void tick(long now) {
+    long lost = dropped.getAndSet(0);
+    if (lost > 0) {
+      log.warn("The drill fell behind: {} facts are missing", lost);
+      reducer = reducer.afterGap(lost);
+    }
+    DrillReducer due = reducer.advanceTo(now - LATENESS_MICROS);
+    if (phase == Phase.PREPARING || phase == Phase.RUNNING) {
+      submitPendingEntries();
+    }
+    switch (phase) {
+      case WAITING -> checkReadiness(now);
+      case PREPARING -> prepare(now);
+      case RUNNING -> advanceDrill(due, now);
+      case BRIEFING, OVER, FAILED -> {}
+    }
+    updateView(due, now);
+  }
+
+  private void checkReadiness(long now) {
+    boolean writes = drill.initialCluster().workload().enabled();
+    boolean served = reducer.actualState().service().leaderReady() && (hasFirstWrite || !writes);
+    obstacle = unsupportedStepReason();
+    if (obstacle != null) {
+      phase = Phase.FAILED;
+    } else if (served) {
+      phase = Phase.PREPARING;
+      director.schedulePreparation(now);
+      restSince = now;
+      answersUntil = Long.MAX_VALUE;
+    } else {
+      failOnTimeout();
+    }
+  }
+
+  /** A drill is refused before it starts, so that it does not fail half-way. */
+  private @Nullable Text unsupportedStepReason() {
+    List<Step> steps = new ArrayList<>(drill.preparation());
+    drill.selectMalfunctions(seed).forEach(malfunction -> steps.addAll(malfunction.steps()));
+    return ScenarioCompatibility.findProblem(
+            steps, cluster.config().engine(), cluster.config().hosting().placement())
+        .orElse(null);
+  }
+
+  /**
+   * Waits until alarms from the start of the cluster have cleared, because they would look like
+   * malfunctions. A drill may start with a node that is down.
+   */
+  private static boolean hasActiveAlarm(ConsoleState state) {
+    return state.alarms().active().stream()
+        .anyMatch(line -> line.clearedMicros() == null && line.key().kind() != AlarmKind.NODE_DOWN);
+  }
+
+  private void failOnTimeout() {
+    if ((nanoTime.getAsLong() - openedNanos) / NANOS_PER_MICRO > READY_LIMIT_MICROS) {
+      phase = Phase.FAILED;
+      obstacle = Text.of(DrillMsg.OBSTACLE_NOT_READY);
+      log.warn(
+          "The cluster was not ready for a drill in time: {}, alarms {}",
+          reducer.actualState().service(),
+          reducer.actualState().alarms().active());
+    }
+  }
+
+  private void prepare(long now) {
+    director.runDue(now);
+    if (director.stepsLeft() > 0) {
+      restSince = now;
+      return;
+    }
+    answersUntil = Math.min(answersUntil, now + ANSWER_LIMIT_MICROS);
+    boolean answered = unanswered.get() == 0 || now >= answersUntil;
+    boolean calm =
+        reducer.actualState().service().leaderReady() && !hasActiveAlarm(reducer.actualState());
+    if (!answered || !calm) {
+      restSince = now;
+      failOnTimeout();
+    } else if (reducer.isHeld() || isBriefing) {
+      openedNanos = nanoTime.getAsLong();
+    } else if (now - restSince >= REST_MICROS) {
+      phase = Phase.RUNNING;
+      submit(new LogbookCommand.ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
+      submit(new LogbookCommand.BeginDrill(drill.id(), seed, drill.text()));
+    }
+  }
+
+  private void advanceDrill(DrillReducer due, long now) {
+    DrillProgress progress = reducer.progress();
+    if (progress == null) {
+      return; // The drill is still starting.
+    }
+    if (!planned) {
+      planned = true;
+      director.scheduleMalfunctions(drill.selectMalfunctions(seed), progress.time().begunMicros());
+    }
+    if (progress.end() != null) {
+      phase = Phase.OVER;
+      return;
+    }
+    if (!progress.time().holds().isHeld()) {
+      director.runDue(DrillDirector.agendaMicros(progress, now));
+      director.advance(due, now, inbox.isEmpty());
+      hasInjectedAll = director.hasInjectedAll();
+    }
+  }
+
+  private void updateView(DrillReducer due, long now) {
+    status = createView(due, now);
+    onChange.run();
+  }
+
+  private DrillStatus createView(DrillReducer due, long now) {
+    DrillProgress progress = reducer.progress();
+    DrillScore score = progress == null ? null : ScoreCalculator.of(progress);
+    Phase shown = visiblePhase(progress);
+    boolean isStopped =
+        progress != null && (progress.end() != null || progress.time().holds().isHeld());
+    // An instructor may add malfunctions of other kinds.
+    Set<MalfunctionKind> kinds = EnumSet.copyOf(drawnKinds);
+    if (progress != null) {
+      progress.malfunctions().forEach(each -> kinds.add(each.kind()));
+    }
+    if (!kinds.equals(choicesFor)) {
+      choicesFor = kinds;
+      choices = drill.isOnCall() ? DiagnosisChoices.all(kinds) : DiagnosisChoices.of(kinds, seed);
+    }
+    return new DrillStatus(
+        drill.id(),
+        seed,
+        drill.grade(),
+        shown == Phase.OVER && !drill.isOnCall() ? drill.title() : drill.titleWhilePlayed(),
+        drill.story(),
+        drill.limits().timeMs(),
+        drill.passPercent(),
+        shown,
+        workplace(progress, shown),
+        progress != null && isStopped ? progress.time().nowMicros() : now,
+        progress == null ? null : (Long) progress.time().begunMicros(),
+        progress == null ? null : (Long) progress.time().deadlineMicros(),
+        progress == null
+            ? List.of()
+            : progress.tasks().stream().filter(DrillSession::isKnown).toList(),
+        progress == null ? Checklist.EMPTY : visibleChecklist(due, progress, shown),
+        progress == null ? List.of() : progress.response().diagnoses(),
+        progress == null || workplace(progress, shown) == Workplace.TERMINAL_ONLY
+            ? Outstanding.NOTHING
+            : Outstanding.seenBy(due.traineeState(), progress, director.awaitsChecklist()),
+        due.traineeState().members().all().stream().sorted().toList(),
+        !drill.needsTerminal() || drill.asksForDiagnosis() ? choices : List.of(),
+        progress != null && progress.isVoid() ? DrillFormatter.endReason(progress.end()) : obstacle,
+        progress == null ? null : progress.end(),
+        score == null ? 0 : score.points(),
+        shown == Phase.OVER ? score : null);
+  }
+
+  private Checklist visibleChecklist(DrillReducer due, DrillProgress progress, Phase shown) {
+    if (shown == Phase.OVER) {
+      return Checklist.of(progress);
+    }
+    return workplace(progress, shown) == Workplace.TERMINAL_ONLY
+        ? Checklist.unseen(progress)
+        : Checklist.seenBy(due.traineeState(), progress);
+  }
+
+  private Workplace workplace(@Nullable DrillProgress progress, Phase shown) {
+    Stream<DrillTask> open =
+        progress == null
+            ? drill.tasks().stream()
+            : progress.tasks().stream().filter(task -> !task.stage().isOver()).map(TaskState::task);
+    if (!drill.needsTerminal() || shown == Phase.OVER || shown == Phase.FAILED) {
+      return Workplace.CONSOLE;
+    }
+    return open.anyMatch(task -> task.standard() instanceof Standard.KeyNames)
+        ? Workplace.TERMINAL_ONLY
+        : Workplace.TERMINAL;
+  }
+
+  private Phase visiblePhase(@Nullable DrillProgress progress) {
+    if (progress != null && progress.end() != null) {
+      return progress.isVoid() ? Phase.FAILED : Phase.OVER;
+    }
+    if (progress != null || phase == Phase.FAILED) {
+      return phase;
+    }
+    return isBriefing ? Phase.BRIEFING : phase == Phase.RUNNING ? Phase.PREPARING : phase;
+  }
+
+  private static boolean isKnown(TaskState task) {
+    return task.stage() != Stage.WAITING || task.task().standard() instanceof Standard.Standing;
+  }
+
+  /** Stops the thread. The cluster keeps running. Idempotent. */
+  @Override
+  public void close() {
+    closing = true;
+    try {
+      subscription.close();
+    } catch (Exception e) {
+      throw new IllegalStateException("the cluster did not end the subscription", e);
+    }
+    if (!Threads.join(thread, CLOSE_LIMIT_MS)) {
+      thread.interrupt();
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.lifeboat.console.application.training.drill.play;
+
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.text.BilingualText;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.file.Difficulty;
+import io.lifeboat.console.application.training.drill.score.Checklist;
+import io.lifeboat.console.application.training.drill.score.Diagnosis;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.TaskState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A running drill as the trainee may see it. Times are in microseconds on the fact clock.
+ *
+ * @param begunMicros when it started, or null before
+ * @param untilMicros when its time ends, or null before the start
+ * @param tasks the tasks that were given, and the conditions that must hold throughout
+ * @param nodes the nodes that a diagnosis can name
+ * @param choices the kinds that a diagnosis can name
+ * @param obstacle why it could not start, or null
+ * @param points the points so far
+ * @param score the score, after the end
+ */
+public record DrillStatus(
+    String id,
+    long seed,
+    Difficulty grade,
+    BilingualText title,
+    BilingualText story,
+    long timeMs,
+    int passPercent,
+    Phase phase,
+    Workplace workplace,
+    long nowMicros,
+    @Nullable Long begunMicros,
+    @Nullable Long untilMicros,
+    List<TaskState> tasks,
+    Checklist checklist,
+    List<Diagnosis> diagnoses,
+    Outstanding outstanding,
+    List<NodeId> nodes,
+    List<MalfunctionKind> choices,
+    @Nullable Text obstacle,
+    @Nullable DrillEnd end,
+    int points,
+    @Nullable DrillScore score) {
+  public DrillStatus {
+    tasks = List.copyOf(tasks);
+    diagnoses = List.copyOf(diagnoses);
+    nodes = List.copyOf(nodes);
+    choices = List.copyOf(choices);
+  }
+
+  public enum Phase {
+    /** The trainee reads the story, and has not clicked <em>Start the clock</em> yet. */
+    BRIEFING,
+    /** The cluster is not in the initial state yet. */
+    WAITING,
+    /** The preparation is running. */
+    PREPARING,
+    RUNNING,
+    OVER,
+    /** It could not start, or its fault never appeared. */
+    FAILED
+  }
+
+  /** The remaining time; null before the start. */
+  public @Nullable Long remainingMicros() {
+    Long until = untilMicros;
+    return until == null ? null : (Long) Math.max(0, until - nowMicros);
+  }
+}

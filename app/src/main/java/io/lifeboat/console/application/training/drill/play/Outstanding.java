@@ -1,0 +1,57 @@
+package io.lifeboat.console.application.training.drill.play;
+
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.file.Standard;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.TaskConditions;
+import io.lifeboat.console.application.training.drill.score.TaskState;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a running drill waits for, as far as the trainee may know.
+ *
+ * @param byTask what open tasks lack, by their ids
+ * @param awaitsChecklist whether the tasks are over, and only the checklist keeps the drill running
+ */
+public record Outstanding(Map<String, Text> byTask, boolean awaitsChecklist) {
+  static final Outstanding NOTHING = new Outstanding(Map.of(), false);
+
+  public Outstanding {
+    byTask = Map.copyOf(byTask);
+  }
+
+  public static Outstanding seenBy(
+      ConsoleState trainee, DrillProgress progress, boolean awaitsChecklist) {
+    TaskConditions conditions = new TaskConditions(trainee, progress);
+    Map<String, Text> byTask = new HashMap<>();
+    for (TaskState task : progress.tasks()) {
+      if (task.stage() == TaskState.Stage.OPEN
+          && task.task().standard() instanceof Standard.Timed standard) {
+        conditions
+            .findMissing(standard)
+            .or(() -> describeRest(standard))
+            .ifPresent(missing -> byTask.put(task.task().id(), missing));
+      }
+    }
+    return new Outstanding(byTask, awaitsChecklist);
+  }
+
+  /** Takes no state, so that it cannot reveal a hidden fault. */
+  private static Optional<Text> describeRest(Standard.Timed standard) {
+    return Optional.ofNullable(
+        switch (standard) {
+          case Standard.ReplicasAgree _ -> Text.of(DrillMsg.MISSING_COMPARISON);
+          case Standard.NothingBroken _ -> Text.of(DrillMsg.MISSING_REPAIR);
+          case Standard.ValuesRight _ -> Text.of(DrillMsg.MISSING_VALUES);
+          case Standard.ReadValue read -> Text.of(DrillMsg.MISSING_READ, read.key());
+          default ->
+              standard.heldMs() == 0
+                  ? null
+                  : Text.of(DrillMsg.MISSING_TIME, standard.heldMs() / 1e3);
+        });
+  }
+}

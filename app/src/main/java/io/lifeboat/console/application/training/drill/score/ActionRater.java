@@ -1,0 +1,157 @@
+package io.lifeboat.console.application.training.drill.score;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.LoggedCommand;
+import io.lifeboat.console.application.training.drill.file.CommandNames;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.TraineeAction.Rating;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Decides whether a trainee's command was needed. Any way to the right result counts. */
+final class ActionRater {
+  /** Each is a way to get a dead, hung or damaged node back. */
+  private static final Set<String> NODE_REPAIRS =
+      Set.of(
+          "start",
+          "stop",
+          "restart",
+          "kill",
+          "unfreeze",
+          "rebuild",
+          "repair-records",
+          "replace-node",
+          "remove-node");
+
+  /** The commands that undo a command on the same nodes. */
+  private static final Map<String, Set<String>> UNDONE_BY =
+      Map.of(
+          "kill", Set.of("start", "restart"),
+          "stop", Set.of("start", "restart"),
+          "freeze", Set.of("unfreeze", "restart"),
+          "isolate", Set.of("rejoin"),
+          "add-node", Set.of("remove-node"));
+
+  /** A second use of one of these sets the same thing again. */
+  private static final Set<String> SETTINGS =
+      Set.of("switch", "force-switch", "choose-level", "set-tolerance", "workload");
+
+  private ActionRater() {}
+
+  static Rating rate(Command command, DrillProgress progress, ConsoleState state) {
+    Drill drill = progress.drill();
+    if (command instanceof NemesisCommand.HealAll) {
+      return Rating.SAFETY_LEVER;
+    }
+    if (drill.isDataDestroyedBy(command) || (drill.isAboutOverload() && stopsWrites(command))) {
+      return Rating.UNNECESSARY;
+    }
+    if (!LoggedCommand.isMutating(command)) {
+      return Rating.LOOKED;
+    }
+    boolean isAllowed =
+        drill.goals() == null
+            ? isUsualRepair(command, progress, state)
+            : !isDisruptive(command, progress, state);
+    return isAllowed || isExpected(command, progress) || undoesOwnAction(command, progress)
+        ? Rating.NEEDED
+        : Rating.UNNECESSARY;
+  }
+
+  /** Whether the command takes away something that works. */
+  private static boolean isDisruptive(Command command, DrillProgress progress, ConsoleState state) {
+    Drill drill = progress.drill();
+    boolean hitsHealthyNode =
+        CommandNames.targets(command).stream()
+            .anyMatch(node -> !needsRepair(node, progress, state));
+    return !drill.asksFor(command)
+        && switch (command) {
+          case OperatorCommand.RemoveNode c ->
+              hitsHealthyNode
+                  && state.topology().withoutMember(c.node()).margin(null)
+                      < progress.left().wantedMargin();
+          case OperatorCommand.StopNode _,
+              OperatorCommand.RestartNode _,
+              OperatorCommand.RebuildNode _,
+              OperatorCommand.ReplaceNode _,
+              NemesisCommand.KillNode _ ->
+              hitsHealthyNode;
+          case OperatorCommand.RollingRestart _, NemesisCommand.Inject _ -> true;
+          case OperatorCommand.RestoreBackup _ -> !drill.acceptsRestore();
+          case OperatorCommand.RecoverQuorum _ -> !drill.acceptsRecovery();
+          case OperatorCommand.SetWorkload c -> !c.settings().enabled() && !drill.acceptsRestore();
+          default -> stopsWrites(command) && !drill.acceptsRestore();
+        };
+  }
+
+  private static boolean needsRepair(NodeId node, DrillProgress progress, ConsoleState state) {
+    Topology topology = state.topology();
+    return !topology.running().contains(node)
+        || progress.data().copies().lacking().containsKey(node)
+        || (topology.isCutOff(node) && wasStruck(List.of(node), progress));
+  }
+
+  /** Whether the drill's {@code actions} list the command. */
+  static boolean isExpected(Command command, DrillProgress progress) {
+    List<NodeId> broken =
+        progress.malfunctions().stream().flatMap(each -> each.nodes().stream()).toList();
+    return !progress.malfunctions().isEmpty()
+        && progress.needsCure()
+        && progress.drill().actions().stream()
+            .filter(each -> each.command().equals(CommandNames.of(command)))
+            .anyMatch(each -> each.anywhere() || broken.containsAll(CommandNames.targets(command)));
+  }
+
+  /** What a drill without a checklist need not list. */
+  private static boolean isUsualRepair(
+      Command command, DrillProgress progress, ConsoleState state) {
+    return command instanceof OperatorCommand.AddNode
+        ? state.members().all().size() < progress.drill().initialCluster().nodes()
+        : NODE_REPAIRS.contains(CommandNames.of(command))
+            && wasStruck(CommandNames.targets(command), progress);
+  }
+
+  private static boolean wasStruck(List<NodeId> nodes, DrillProgress progress) {
+    return progress.malfunctions().stream()
+        .anyMatch(each -> each.kind().isRepairedAtNode() && each.nodes().containsAll(nodes));
+  }
+
+  private static boolean undoesOwnAction(Command command, DrillProgress progress) {
+    if (command instanceof NemesisCommand.RevertFault) {
+      return true; // Trainees can revert only their own faults.
+    }
+    String word = CommandNames.of(command);
+    for (TraineeAction earlier : progress.response().actions().reversed()) {
+      String earlierWord = CommandNames.of(earlier.command());
+      if (earlier.isChange()
+          && CommandNames.targets(earlier.command()).equals(CommandNames.targets(command))) {
+        return UNDONE_BY.getOrDefault(earlierWord, Set.of()).contains(word)
+            || (SETTINGS.contains(word)
+                && word.equals(earlierWord)
+                && earlier.worth() == Rating.UNNECESSARY);
+      }
+    }
+    return false;
+  }
+
+  static boolean stopsWrites(Command command) {
+    return switch (command) {
+      case SwitchCommand.ForceSwitch c ->
+          c.name() == DegradeSwitch.READ_ONLY && c.position() == SwitchPosition.FORCED_ON;
+      case SwitchCommand.ChooseLevel c ->
+          c.level() != null && c.level().compareTo(ServiceLevel.READ_ONLY) >= 0;
+      default -> false;
+    };
+  }
+}

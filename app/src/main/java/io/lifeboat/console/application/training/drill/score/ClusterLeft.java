@@ -1,0 +1,73 @@
+package io.lifeboat.console.application.training.drill.score;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.Goals;
+import io.lifeboat.console.application.training.drill.file.Standard;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster as the trainee would leave it now, and what it is measured against.
+ *
+ * @param goals null if it need only be no worse than the malfunctions left it
+ * @param struckMargin the margin at the start, less what was not taken by the trainee's own choice
+ * @param agreedMicros when a comparison last found all voters equal, or null
+ */
+record ClusterLeft(
+    ConsoleState state,
+    @Nullable Goals goals,
+    int startMargin,
+    int struckMargin,
+    @Nullable Long agreedMicros) {
+  static ClusterLeft atStart(Drill drill, ConsoleState state) {
+    int margin = state.service().margin();
+    Goals goals = drill.goals() == null ? BuiltInDrills.presentGoalsOf(drill) : drill.goals();
+    return new ClusterLeft(state, goals, margin, margin, null);
+  }
+
+  ClusterLeft next(DrillProgress progress, Transition transition) {
+    int margin = transition.after().service().margin();
+    int lost = state.service().margin() - margin;
+    boolean isStruck = lost > 0 && margin < struckMargin && !isTraineesChoice(progress, transition);
+    boolean agree =
+        transition.record().fact() instanceof Fact.ReplicasAgree f
+            && f.nodes().containsAll(transition.after().members().voters());
+    return new ClusterLeft(
+        transition.after(),
+        goals,
+        startMargin,
+        isStruck ? Math.max(margin, struckMargin - lost) : struckMargin,
+        agree ? (Long) transition.at() : agreedMicros);
+  }
+
+  /** A change of members names no cause, so a command that is in progress counts too. */
+  private static boolean isTraineesChoice(DrillProgress progress, Transition transition) {
+    if (transition.changesMembersFromOutside()) {
+      return !progress.drill().asksFor(Standard.Members.class);
+    }
+    CommandId cause = transition.record().cause();
+    return progress.response().actions().stream()
+        .filter(each -> cause == null ? each.outcome() == null : each.id().equals(cause))
+        .anyMatch(
+            each ->
+                each.isChange()
+                    && !ActionRater.isExpected(each.command(), progress)
+                    && !progress.drill().asksFor(each.command()));
+  }
+
+  int wantedMargin() {
+    Integer declared = goals == null ? null : goals.tolerates();
+    return declared == null ? startMargin : declared;
+  }
+
+  /** Leaves out the state, which is large. */
+  @Override
+  public String toString() {
+    return state.service().toString();
+  }
+}

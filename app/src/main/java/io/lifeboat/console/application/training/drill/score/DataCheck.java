@@ -1,0 +1,151 @@
+package io.lifeboat.console.application.training.drill.score;
+
+import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.file.DrillKeys;
+import io.lifeboat.console.application.training.drill.score.Checklist.Finding;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks that what was stored and acknowledged is still there, on every member. */
+final class DataCheck {
+  /** A check expires by age. If a hidden fault ended it, the list would announce that fault. */
+  private static final long VALID_MICROS = 30_000_000;
+
+  private DataCheck() {}
+
+  static Finding of(DrillProgress progress) {
+    return findLoss(progress)
+        .or(
+            () ->
+                findDamage(
+                    progress,
+                    progress.data().copies().damaged(),
+                    progress.data().values().wrongKeys()))
+        .orElseGet(
+            () ->
+                Finding.met(
+                    progress.drill().acceptsLoss()
+                        ? ChecklistMsg.WHOLE_BUT_LOSS
+                        : ChecklistMsg.WHOLE));
+  }
+
+  static Finding seenBy(ConsoleState trainee, DrillProgress progress) {
+    List<NodeId> damaged =
+        trainee.members().all().stream().filter(trainee.detection()::isDamaged).sorted().toList();
+    List<String> wrong =
+        progress.data().values().wrongKeys().stream()
+            .filter(
+                key ->
+                    wasSpoiledByTrainee(key, progress)
+                        || wasRead(key, progress.data().values().changedMicros(), progress))
+            .toList();
+    return findLoss(progress)
+        .or(() -> findDamage(progress, damaged, wrong))
+        .orElseGet(() -> describeChecks(trainee, progress));
+  }
+
+  /** What was destroyed, or else that data was at risk. */
+  static Text describeHarm(DrillProgress progress) {
+    Text loss = progress.data().values().loss();
+    return loss == null ? Text.of(DrillMsg.FAILED_DATA_AT_RISK) : loss;
+  }
+
+  private static Optional<Finding> findLoss(DrillProgress progress) {
+    if (progress.data().riskMicros() != null) {
+      return Optional.of(new Finding(Checklist.State.FAILED, describeHarm(progress)));
+    }
+    if (hasWrongRead(progress)) {
+      return Optional.of(Finding.failed(ChecklistMsg.WRONG_READ));
+    }
+    return progress.data().values().isRolledBackNeedlessly()
+        ? Optional.of(Finding.open(ChecklistMsg.ROLLED_BACK))
+        : Optional.empty();
+  }
+
+  /**
+   * A damaged replica, one that answers without a quorum, and an accepted loss do this without a
+   * mistake. So does reading a key that the trainee has written in a terminal.
+   */
+  private static boolean hasWrongRead(DrillProgress progress) {
+    HistoryConflict conflict = progress.left().state().safety().conflict();
+    return progress.left().goals() != null
+        && conflict != null
+        && DrillKeys.belongsToClients(conflict.culprit().key(), progress.drill())
+        && !progress.drill().acceptsLoss()
+        && progress.malfunctions().stream().noneMatch(each -> each.kind().isDamage());
+  }
+
+  private static Optional<Finding> findDamage(
+      DrillProgress progress, List<NodeId> damaged, Collection<String> wrongKeys) {
+    boolean isAsked = progress.drill().asksForRepair();
+    List<String> ownDamage =
+        wrongKeys.stream().filter(key -> wasSpoiledByTrainee(key, progress)).sorted().toList();
+    if (!isAsked && !ownDamage.isEmpty()) {
+      return Optional.of(Finding.open(ChecklistMsg.WRONG_VALUES, ownDamage));
+    }
+    if (!damaged.isEmpty()) {
+      return Optional.of(Finding.open(ChecklistMsg.DAMAGED, damaged).askedIf(isAsked));
+    }
+    if (progress.data().store().hasDifferentHashes()) {
+      return Optional.of(Finding.open(ChecklistMsg.HASHES_DIFFER));
+    }
+    return wrongKeys.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Finding.open(ChecklistMsg.WRONG_VALUES, wrongKeys.stream().sorted().toList())
+                .askedIf(isAsked));
+  }
+
+  private static boolean wasSpoiledByTrainee(String key, DrillProgress progress) {
+    return !DrillKeys.mayBeWritten(key, progress.drill())
+        && (progress.data().values().outsideKeys().contains(key)
+            || progress.response().actions().stream()
+                .anyMatch(
+                    each ->
+                        each.outcome() instanceof Outcome.Ok
+                            && each.command() instanceof OperatorCommand.ClientWrite write
+                            && write.key().equals(key)));
+  }
+
+  /** Replicas that agree may all hold a wrong value, so the drill's keys must be read too. */
+  private static Finding describeChecks(ConsoleState trainee, DrillProgress progress) {
+    if (progress.drill().needsTerminal()) {
+      return trainee.service().available() == trainee.service().voters()
+              && progress.data().store().haveEqualHashes(trainee.members().voters())
+          ? Finding.met(ChecklistMsg.HASHES_AGREE)
+          : Finding.notChecked(ChecklistMsg.HASHES_MISSING);
+    }
+    long validFrom = progress.time().nowMicros() - VALID_MICROS;
+    Long agreed = progress.left().agreedMicros();
+    if (agreed == null || agreed < validFrom) {
+      return Finding.notChecked(ChecklistMsg.COMPARE);
+    }
+    List<String> unread =
+        progress.drill().preparedKeys().stream()
+            .filter(key -> !wasRead(key, validFrom, progress))
+            .toList();
+    return unread.isEmpty()
+        ? Finding.met(ChecklistMsg.AGREED, (progress.time().nowMicros() - agreed) / 1_000_000)
+        : Finding.notChecked(ChecklistMsg.READ_BACK, unread);
+  }
+
+  /** The console reads an external store's keys itself. */
+  private static boolean wasRead(String key, long sinceMicros, DrillProgress progress) {
+    return progress.drill().needsTerminal()
+        || progress.response().actions().stream()
+            .filter(each -> each.atMicros() >= sinceMicros && each.outcome() instanceof Outcome.Ok)
+            .anyMatch(
+                each ->
+                    each.command() instanceof OperatorCommand.ClientRead read
+                        && read.key().equals(key));
+  }
+}

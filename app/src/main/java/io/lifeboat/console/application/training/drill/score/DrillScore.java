@@ -1,0 +1,86 @@
+package io.lifeboat.console.application.training.drill.score;
+
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.trainee.Attendance;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The score of a drill, line by line. The score is the sum of all lines, but clamped between 0 and
+ * {@code of}. It is 0 when acknowledged data was put at risk.
+ *
+ * @param of the points of all tasks that count
+ * @param disqualification why it is not passed with any score, or null
+ * @param end why the drill ended, or null while it runs; the score is then preliminary
+ * @param missing how many facts are missing; if there are any, the score may be wrong
+ */
+public record DrillScore(
+    String drill,
+    long seed,
+    int points,
+    int of,
+    int passPercent,
+    Checklist checklist,
+    @Nullable Text disqualification,
+    @Nullable DrillEnd end,
+    List<Line> lines,
+    Times times,
+    long missing,
+    Attendance attendance) {
+  public DrillScore {
+    lines = List.copyOf(lines);
+  }
+
+  /** The kinds of lines. */
+  public enum Kind {
+    TASK,
+    HINTS,
+    WRONG_DIAGNOSES,
+    NEAR_MISSES,
+    UNNECESSARY_ACTIONS,
+    QUORUM_ENDANGERED,
+    SAFETY_LEVER,
+    DATA_AT_RISK,
+    /** Brings a negative total back to zero. */
+    FLOOR
+  }
+
+  /**
+   * One line of the score.
+   *
+   * @param subject the name of the task, or empty
+   * @param points the points; negative for a penalty
+   * @param of the highest possible points
+   */
+  public record Line(Kind kind, String subject, int points, int of, Text why) {}
+
+  /**
+   * Durations in microseconds; null for events that did not happen.
+   *
+   * @param acknowledgeMicros from the first alarm after a malfunction to its acknowledgement
+   * @param diagnoseMicros from the first malfunction to its correct diagnosis
+   * @param restoreMicros from the first malfunction until the cluster met the last completed task
+   *     that restores something
+   * @param unservedMicros how long the service was unavailable
+   * @param writesRefusedMicros how long all writes were refused, even if reads were served
+   * @param pausedMicros how long the clock was stopped for a trainee on call
+   */
+  public record Times(
+      @Nullable Long acknowledgeMicros,
+      @Nullable Long diagnoseMicros,
+      @Nullable Long restoreMicros,
+      long unservedMicros,
+      long writesRefusedMicros,
+      long pausedMicros) {}
+
+  /** False while the drill runs. */
+  public boolean passed() {
+    return end != null && disqualification == null && percent() >= passPercent;
+  }
+
+  /** The percentage from 0 to 100, rounded down; 0 when there were no points. */
+  public int percent() {
+    return of == 0 ? 0 : points * 100 / of;
+  }
+}

@@ -1,0 +1,47 @@
+package io.lifeboat.console.application.training.drill.score;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ServiceState;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.training.drill.score.Checklist.Finding;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Checks how many more failures the cluster tolerates. */
+final class MarginCheck {
+  private MarginCheck() {}
+
+  static Finding of(DrillProgress progress, ConsoleState state) {
+    ServiceState service = state.service();
+    if (!service.marginKnown()) {
+      return Finding.notChecked(ChecklistMsg.MARGIN_NOT_KNOWN);
+    }
+    int wanted = progress.left().wantedMargin();
+    if (service.margin() >= wanted) {
+      List<NodeId> behind = progress.drill().goals() == null ? List.of() : findLagging(state);
+      return service.margin() - behind.size() >= wanted
+          ? Finding.met(ChecklistMsg.MEMBERS_WORKING, service.available(), service.voters())
+          : Finding.open(ChecklistMsg.MEMBERS_BEHIND, behind);
+    }
+    Finding open =
+        service.available() == service.voters()
+            ? Finding.open(ChecklistMsg.MEMBERS_TOO_FEW, service.voters(), 2 * wanted + 1)
+            : Finding.open(ChecklistMsg.MEMBERS_MISSING, service.available(), service.voters());
+    return open.askedIf(
+        progress.asksForRecovery() || service.margin() < progress.left().struckMargin());
+  }
+
+  /** A voter that does not catch up cannot help to commit a write. */
+  private static List<NodeId> findLagging(ConsoleState state) {
+    return Stream.concat(state.alarms().active().stream(), state.alarms().shelved().stream())
+        .filter(line -> line.key().kind() == AlarmKind.REPLICA_LAGGING)
+        .filter(line -> line.raises() > 0 && line.clearedMicros() == null && !line.clearing())
+        .flatMap(line -> line.key().subject().nodes().stream())
+        .filter(node -> state.topology().workingGroup(state.service().leader()).contains(node))
+        .sorted()
+        .toList();
+  }
+}

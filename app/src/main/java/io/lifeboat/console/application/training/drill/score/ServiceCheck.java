@@ -1,0 +1,78 @@
+package io.lifeboat.console.application.training.drill.score;
+
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.RecentService;
+import io.lifeboat.console.application.state.headline.WriteRefusal;
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.training.drill.score.Checklist.Finding;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import java.util.Optional;
+
+/** Checks that clients are served, and that the trainee caused them no needless outage. */
+final class ServiceCheck {
+  /** Leaves room for the few requests that an election costs. */
+  private static final int LEAST_SERVED_PERCENT = 90;
+
+  private ServiceCheck() {}
+
+  static Finding of(DrillProgress progress, ConsoleState state) {
+    CausedOutage caused = progress.causedOutage();
+    if (caused != null && caused.counts()) {
+      return Finding.failed(
+          ChecklistMsg.OUTAGE_CAUSED, caused.cause(), caused.lengthMicros() / 1e6);
+    }
+    return ofPresent(progress, state);
+  }
+
+  static Finding ofPresent(DrillProgress progress, ConsoleState state) {
+    return findObstacle(progress, state)
+        .map(open -> open.askedIf(progress.causedOutage() != null || progress.asksForRecovery()))
+        .orElseGet(
+            () ->
+                Finding.met(state.workload().enabled() ? ChecklistMsg.SERVED : ChecklistMsg.IDLE));
+  }
+
+  private static Optional<Finding> findObstacle(DrillProgress progress, ConsoleState state) {
+    if ((state.service().marginKnown() && state.service().margin() < 0) || isUnanswered(state)) {
+      return Optional.of(Finding.open(ChecklistMsg.UNSERVED));
+    }
+    if (isLoadOff(progress, state)) {
+      return Optional.of(Finding.open(ChecklistMsg.LOAD_OFF));
+    }
+    // A drill without goals ends so soon after a recovery that its last requests include the
+    // outage.
+    return WriteRefusal.of(state)
+        .map(_ -> Finding.open(ChecklistMsg.WRITES_REFUSED))
+        .or(
+            () ->
+                progress.drill().goals() == null ? Optional.empty() : findLosses(progress, state));
+  }
+
+  /** Unless the load fits the capacity, shedding the other requests is the cure. */
+  private static Optional<Finding> findLosses(DrillProgress progress, ConsoleState state) {
+    RecentService all = RecentService.of(state);
+    ConsoleState actual = progress.left().state();
+    boolean isOverloaded =
+        actual
+            .overload()
+            .map(load -> load.factor() >= 1)
+            .orElse(actual.ledger().overload().isPresent());
+    double percent = (isOverloaded ? all.only(RequestPriority.CRITICAL) : all).servedPercent();
+    return percent < LEAST_SERVED_PERCENT
+        ? Optional.of(Finding.open(ChecklistMsg.PARTLY_SERVED, all.servedPercent()))
+        : Optional.empty();
+  }
+
+  static boolean isUnanswered(ConsoleState state) {
+    Long since = state.service().downSinceMicros();
+    return since != null && state.nowMicros() - since >= RecentService.OVERDUE_MICROS;
+  }
+
+  /** The requests of an overload go on without the load. */
+  static boolean isLoadOff(DrillProgress progress, ConsoleState state) {
+    return progress.drill().initialCluster().workload().enabled()
+        && !state.workload().enabled()
+        && progress.left().state().ledger().overload().isEmpty();
+  }
+}

@@ -1,0 +1,233 @@
+package io.lifeboat.console.application.training.drill.score;
+
+import io.lifeboat.cluster.account.Requests;
+import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Latencies;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.ExternalState;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.RecentService;
+import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.file.Standard;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The conditions of tasks that a trainee can observe. The state from all facts decides a task, and
+ * the trainee's state explains it.
+ */
+public record TaskConditions(ConsoleState now, DrillProgress progress) {
+  private static final int PERCENTILE = 99;
+
+  /** The first condition that does not hold. */
+  public Optional<Text> findMissing(Standard.Timed standard) {
+    return switch (standard) {
+      case Standard.Level level ->
+          require(level.levels().contains(level()), DrillMsg.MISSING_LEVEL);
+      case Standard.QueueShort _ ->
+          require(
+              TrafficSummary.of(now).filter(TrafficSummary::isCoping).isPresent(),
+              DrillMsg.MISSING_QUEUE);
+      case Standard.Restore _, Standard.ValuesRight _ -> checkService();
+      case Standard.NodesRunning _ -> checkAllRunning();
+      case Standard.Margin margin -> checkService().or(() -> checkMargin(margin.least()));
+      case Standard.Voters voters -> checkVoters(voters).or(this::checkService);
+      case Standard.Leader leader -> checkService().or(() -> checkLeader(leader.nodes()));
+      case Standard.Latency latency -> checkLatency(latency.mostMs());
+      case Standard.KeyHas key ->
+          require(
+              key.value().equals(external().keys().get(key.key())),
+              DrillMsg.MISSING_VALUE,
+              key.key());
+      case Standard.Members members -> checkMembers(members);
+      case Standard.HasSpace _ -> checkSpace().or(this::checkService);
+      case Standard.Acknowledge _,
+          Standard.Diagnose _,
+          Standard.Act _,
+          Standard.ReadValue _,
+          Standard.KeyNames _,
+          Standard.ReplicasAgree _,
+          Standard.NothingBroken _ ->
+          Optional.empty();
+    };
+  }
+
+  private static Optional<Text> require(boolean holds, MessageKey missing, Object... arguments) {
+    return holds ? Optional.empty() : Optional.of(Text.of(missing, arguments));
+  }
+
+  private static Optional<Text> requireEach(
+      Collection<NodeId> nodes, Predicate<NodeId> holds, MessageKey missing) {
+    return nodes.stream()
+        .filter(holds.negate())
+        .sorted()
+        .findFirst()
+        .map(node -> Text.of(missing, node));
+  }
+
+  private ExternalState external() {
+    return now.run().deployment().external();
+  }
+
+  private ServiceLevel level() {
+    DegradationState.LevelState level = now.degradation().level();
+    return level == null ? ServiceLevel.NORMAL : level.level();
+  }
+
+  private Optional<Text> checkService() {
+    ServiceStatus status = now.service().status();
+    return status == ServiceStatus.DEGRADED
+        ? require(!external().refusesWrites(), ChecklistMsg.WRITES_REFUSED)
+        : require(status == ServiceStatus.UP, DrillMsg.MISSING_SERVICE);
+  }
+
+  private Optional<Text> checkMargin(int least) {
+    int margin = now.service().margin();
+    return require(margin >= least, DrillMsg.MISSING_MARGIN, margin, least);
+  }
+
+  private Optional<Text> checkLeader(Set<NodeId> wanted) {
+    NodeId leader = now.service().leader();
+    return leader == null
+        ? Optional.of(Text.of(DrillMsg.SPAN_NO_LEADER))
+        : require(wanted.contains(leader), DrillMsg.MISSING_LEADER, leader);
+  }
+
+  /** Judges the requests that have had their time, so one without an answer counts as slow. */
+  private Optional<Text> checkLatency(long mostMs) {
+    ServiceAccount account = now.client().account();
+    long reported = account.slots().isEmpty() ? 0 : account.slots().getLast().fromMicros();
+    long age = mostMs * 1_000 + ServiceAccount.SLOT_MICROS;
+    Requests due =
+        account.between(now.nowMicros() - age - RecentService.WINDOW_MICROS, reported - age);
+    long all = due.counts().ended() + due.counts().open();
+    if (all == 0) {
+      return Optional.of(Text.of(DrillMsg.MISSING_REQUESTS));
+    }
+    long fast =
+        due.latencies().ms().entrySet().stream()
+            .filter(bucket -> bucket.getKey() <= Latencies.bucketMs(mostMs * 1_000))
+            .mapToLong(Map.Entry::getValue)
+            .sum();
+    long percent = 100 * fast / all;
+    return require(percent >= PERCENTILE, DrillMsg.MISSING_LATENCY, percent, mostMs);
+  }
+
+  private Optional<Text> checkSpace() {
+    return progress.data().store().sizes().values().stream()
+        .filter(size -> 2 * size.bytes() > size.quotaBytes())
+        .min(Comparator.comparing(Fact.StoreMeasured::node))
+        .map(
+            size ->
+                Text.of(
+                    DrillMsg.MISSING_ROOM,
+                    size.node(),
+                    Math.ceil(100.0 * size.bytes() / size.quotaBytes())))
+        .or(() -> require(!external().isOutOfSpace(), DrillMsg.MISSING_DISARM));
+  }
+
+  // Members
+
+  private Optional<Text> checkAllRunning() {
+    int voters = now.members().voters().size();
+    int wanted = progress.drill().initialCluster().nodes();
+    return checkVotersRun()
+        .or(() -> require(voters >= wanted, ChecklistMsg.MEMBERS_TOO_FEW, voters, wanted));
+  }
+
+  private Optional<Text> checkVotersRun() {
+    return requireEach(
+        now.members().voters(),
+        node -> now.node(node).map(this::isRunning).orElse(true),
+        DrillMsg.MISSING_NODE);
+  }
+
+  /** To a trainee, a hung or isolated node is only unreachable. */
+  private boolean isRunning(ObservedNode node) {
+    return node.status() == NodeStatus.RUNNING
+        && !node.cutOff()
+        && !(now.ledger().hidden() && node.unreachable());
+  }
+
+  private Optional<Text> checkVoters(Standard.Voters asks) {
+    Set<NodeId> voters = now.members().voters();
+    return require(
+            asks.count() == 0 || asks.count() == voters.size(),
+            DrillMsg.MISSING_COUNT,
+            voters.size(),
+            asks.count())
+        .or(
+            () ->
+                asks.without() == Standard.Voters.Unwanted.DOWN
+                    ? checkVotersRun()
+                    : requireOfFaulty(node -> !voters.contains(node), DrillMsg.MISSING_REMOVAL));
+  }
+
+  private Optional<Text> checkMembers(Standard.Members asks) {
+    return require(hasContinuedAsAsked(asks), DrillMsg.MISSING_ORIGIN)
+        .or(
+            () ->
+                requireEach(
+                    asks.without(),
+                    node -> !now.members().all().contains(node),
+                    DrillMsg.MISSING_REMOVAL))
+        .or(
+            () ->
+                requireEach(asks.nodes(), now.members().voters()::contains, DrillMsg.MISSING_VOTE))
+        .or(() -> requireEach(asks.nodes(), this::followsLeader, DrillMsg.MISSING_NODE))
+        .or(
+            () ->
+                require(!progress.data().store().hasDifferentHashes(), ChecklistMsg.HASHES_DIFFER))
+        .or(
+            () ->
+                requireOfFaulty(
+                    node -> !asks.newIds() || progress.data().store().hasNewId(node, now),
+                    DrillMsg.MISSING_ID))
+        .or(this::checkService);
+  }
+
+  private boolean followsLeader(NodeId node) {
+    return now.node(node)
+        .filter(card -> card.isAvailable() && !card.cutOff() && card.leaderBelief() != null)
+        .isPresent();
+  }
+
+  private boolean hasContinuedAsAsked(Standard.Members asks) {
+    Long restarted = progress.data().store().restartedMicros();
+    return asks.from().isEmpty()
+        || (restarted != null
+            && !progress.malfunctions().isEmpty()
+            && restarted >= progress.malfunctions().getFirst().atMicros()
+            && asks.from().contains(external().origin()));
+  }
+
+  /** Names the node only if that answers no question of the drill. */
+  private Optional<Text> requireOfFaulty(Predicate<NodeId> holds, MessageKey missing) {
+    List<NodeId> faulty =
+        progress.malfunctions().stream().flatMap(each -> each.nodes().stream()).toList();
+    return requireEach(faulty, holds, missing)
+        .map(named -> isCauseKnown() ? named : Text.of(missing, Text.of(DrillMsg.MISSING_UNNAMED)));
+  }
+
+  private boolean isCauseKnown() {
+    return progress.tasks().stream()
+        .filter(task -> task.task().standard().asksForCause())
+        .allMatch(task -> TaskEvaluator.isAnswered(task, progress));
+  }
+}
