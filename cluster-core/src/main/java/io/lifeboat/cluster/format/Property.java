@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.format;
 
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.Collection;
 
@@ -20,6 +21,15 @@ public record Property<S extends Shape>(String name, S shape, boolean isRequired
 
   public static Property<Shape.Whole> whole(String name, long least, long most, long usual) {
     return of(name, new Shape.Whole(least, most, usual)).optional();
+  }
+
+  public static Property<Shape.Decimal> decimal(String name, double least, double most) {
+    return of(name, new Shape.Decimal(least, most, null));
+  }
+
+  /** A text of any length, even an empty one. */
+  public static Property<Shape.AnyText> anyText(String name) {
+    return of(name, new Shape.AnyText(FileError.A_TEXT.of(), 0, Integer.MAX_VALUE));
   }
 
   public static Property<Shape.Flag> flag(String name) {

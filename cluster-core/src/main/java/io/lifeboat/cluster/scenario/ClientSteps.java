@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.format.Alternatives;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -70,11 +71,7 @@ final class ClientSteps {
     Property<?> duration = Property.of(Arguments.DURATION, StepFields.DURATION.shape());
     Kind described = DescribedSteps.of(CommandKind.LOAD_BURST);
     return new Kind(parametersAnd(CommandKind.LOAD_BURST, duration), described.reader())
-        .checking(
-            (step, _) ->
-                step.attempt(
-                    it -> it.value(duration.name(), FileError.NUMBER_FOR_BURST.of()),
-                    new Located.Null(step.place())));
+        .checking((step, _) -> step.required(duration.name(), FileError.NUMBER_FOR_BURST.of()));
   }
 
   private static List<Property<?>> parametersAnd(CommandKind kind, Property<?>... others) {
@@ -103,7 +100,8 @@ final class ClientSteps {
       return null;
     }
     if (expectation == Step.Expectation.FAIL) {
-      step.report(step.place(EXPECTED), FileError.REFUSED_READ.of(), Fields.anyOf(List.of("ok")));
+      step.report(
+          step.place(EXPECTED), FileError.REFUSED_READ.of(), Alternatives.anyOf(List.of("ok")));
     }
     return step.value(EXPECTED).orElseThrow() instanceof Located.Null
         ? new Step.ExpectedValue(null)

@@ -1,17 +1,20 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.KeywordMatcher;
-import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -24,17 +27,46 @@ public final class HostsFile {
   private static final int MAX_CHARS = 255;
   private static final int MAX_NODES = NodeId.MAX_NUMBER;
 
-  /**
-   * Below the range from which systems choose local ports, so that a dead node's port stays free.
-   */
-  private static final int BASE_PORT = 27_400;
-
   private static final Pattern ADDRESS = Pattern.compile("[\\w:][\\w.:-]*");
   private static final Pattern DESTINATION = Pattern.compile("\\w[\\w.:@/-]*");
   private static final Pattern PROGRAM = Pattern.compile("([^'\\\\\\p{Cntrl}]*/)?[Ll]ifeboat");
   private static final Pattern PLAIN = Pattern.compile("[\\w./][\\w./:-]*");
   private static final List<String> NODES =
       IntStream.rangeClosed(1, MAX_NODES).mapToObj(number -> "n" + number).toList();
+
+  private static final Property<Shape.Name> NAME = Property.of("name", new Shape.Name());
+  private static final Property<Shape.Text> HOST_ADDRESS =
+      Property.text("address", FileError.HOST_ADDRESS.of(), MAX_CHARS);
+  private static final Property<Shape.Text> SSH =
+      Property.text("ssh", FileError.SSH_DESTINATION.of(), MAX_CHARS).optional();
+  private static final Property<Shape.Text> LIFEBOAT =
+      Property.text("lifeboat", FileError.PATH_OF_LIFEBOAT.of(), MAX_CHARS).optional();
+  private static final Property<Shape.ListOf> PLACED =
+      Property.list(
+              "nodes",
+              Shape.Words.of(NODES),
+              1,
+              MAX_NODES,
+              FileError.LIST_OF.of(FileError.NODES.of()))
+          .optional();
+  private static final Shape.Obj HOST =
+      Shape.Obj.of(FileError.AN_OBJECT.of(), NAME, HOST_ADDRESS, SSH, LIFEBOAT, PLACED);
+  private static final Property<Shape.ListOf> HOSTS =
+      Property.list(
+          "hosts",
+          HOST,
+          1,
+          MAX_NODES,
+          FileError.LIST_FROM_TO.of(1, MAX_NODES, FileError.HOSTS.of()));
+
+  /**
+   * Below the range from which systems choose local ports, so that a dead node's port stays free.
+   */
+  private static final Property<Shape.Whole> BASE_PORT =
+      Property.whole("basePort", 1_024, 32_000, 27_400);
+
+  private static final Shape.Obj DOCUMENT =
+      Shape.Obj.of(FileError.AN_OBJECT.of(), HOSTS, BASE_PORT);
 
   private HostsFile() {}
 
@@ -45,42 +77,34 @@ public final class HostsFile {
   }
 
   static Hosting parse(String file, String text) throws BadScenarioException {
-    Fields document =
-        new Fields(
-            file,
-            Located.parse(file, text),
-            FileError.AN_OBJECT.of(),
-            List.of("hosts", "basePort"));
-    int basePort = (int) document.wholeNumber("basePort", 1_024, 32_000, BASE_PORT);
+    Located document = Located.parse(file, text);
+    return Hosting.on(
+        ObjectReader.strictly(
+            file, mistakes -> readHosts(ObjectReader.of(document, DOCUMENT, mistakes))));
+  }
+
+  private static List<Host> readHosts(ObjectReader document) {
+    int basePort = (int) document.wholeNumber(BASE_PORT);
     List<Host> hosts = new ArrayList<>();
+    Set<String> names = new HashSet<>();
     List<String> free = new ArrayList<>(NODES);
-    for (Located value :
-        document.list(
-            "hosts", FileError.LIST_FROM_TO.of(1, MAX_NODES, FileError.HOSTS.of()), 1, MAX_NODES)) {
-      Fields host =
-          new Fields(
-              file,
-              value,
-              FileError.AN_OBJECT.of(),
-              List.of("name", "address", "ssh", "lifeboat", "nodes"));
-      String name = host.name("name");
-      if (hosts.stream().anyMatch(other -> other.name().equals(name))) {
-        throw invalidField(host, "name", FileError.UNUSED_HOST_NAME.of());
+    for (Located value : document.list(HOSTS)) {
+      ObjectReader host = ObjectReader.of(value, HOST, document.mistakes());
+      String name = host.name(NAME);
+      if (!names.add(name)) {
+        host.value(NAME)
+            .ifPresent(
+                used -> host.reportWrong(NAME.name(), FileError.UNUSED_HOST_NAME.of(), used));
       }
-      String address = text(host, "address", FileError.HOST_ADDRESS.of(), ADDRESS);
-      String destination =
-          host.has("ssh")
-              ? text(host, "ssh", FileError.SSH_DESTINATION.of(), DESTINATION)
-              : address;
-      String program =
-          host.has("lifeboat")
-              ? text(host, "lifeboat", FileError.PATH_OF_LIFEBOAT.of(), PROGRAM)
-              : "lifeboat";
-      hosts.add(
-          new Host(
-              name, address, basePort, ssh(destination, program, "agent"), parseNodes(host, free)));
+      String address = readText(host, HOST_ADDRESS, ADDRESS);
+      String destination = host.has(SSH) ? readText(host, SSH, DESTINATION) : address;
+      String program = host.has(LIFEBOAT) ? readText(host, LIFEBOAT, PROGRAM) : "lifeboat";
+      List<NodeId> nodes = readNodes(host, free);
+      if (host.isValid()) {
+        hosts.add(new Host(name, address, basePort, ssh(destination, program, "agent"), nodes));
+      }
     }
-    return Hosting.on(hosts);
+    return hosts;
   }
 
   /**
@@ -106,36 +130,24 @@ public final class HostsFile {
         quoted + " " + command);
   }
 
-  private static List<NodeId> parseNodes(Fields host, List<String> free)
-      throws BadScenarioException {
+  private static List<NodeId> readNodes(ObjectReader host, List<String> free) {
     List<NodeId> nodes = new ArrayList<>();
-    if (host.has("nodes")) {
-      for (Located item :
-          host.list("nodes", FileError.LIST_OF.of(FileError.NODES.of()), 1, MAX_NODES)) {
-        String name =
-            item instanceof Located.Text(Located.Place _, String typed)
-                ? KeywordMatcher.normalize(typed)
-                : "";
-        if (!free.remove(name)) {
-          throw host.wrong("nodes", FileError.UNPLACED_NODE.of(), item, item.place());
-        }
+    for (Located item : host.list(PLACED)) {
+      String name =
+          item instanceof Located.Text typed ? KeywordMatcher.normalize(typed.text()) : "";
+      if (free.remove(name)) {
         nodes.add(new NodeId(name));
+      } else {
+        host.reportWrong(PLACED.name(), FileError.UNPLACED_NODE.of(), item);
       }
     }
     return nodes;
   }
 
-  private static String text(Fields host, String name, Phrase expected, Pattern form)
-      throws BadScenarioException {
-    String text = host.text(name, expected, MAX_CHARS).strip();
-    if (!form.matcher(text).matches()) {
-      throw invalidField(host, name, expected);
-    }
-    return text;
-  }
-
-  private static BadScenarioException invalidField(Fields host, String name, Phrase expected)
-      throws BadScenarioException {
-    return host.wrong(name, expected, host.value(name, expected), host.place(name));
+  private static String readText(ObjectReader host, Property<Shape.Text> property, Pattern form) {
+    return host.findText(
+            property.name(), property.shape(), text -> form.matcher(text.strip()).matches())
+        .orElse("")
+        .strip();
   }
 }

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.format.Alternatives;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.DelayShape;
@@ -116,7 +117,7 @@ final class LinkSteps {
       step.report(
           step.place(),
           FileError.NO_EFFECT.of(),
-          Fields.anyOf(EFFECTS.stream().map(Property::name).toList()));
+          Alternatives.anyOf(EFFECTS.stream().map(Property::name).toList()));
     }
     Arguments effect =
         DescribedSteps.readParameters(DISTURBANCE, step, context)

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.format.Alternatives;
 import io.lifeboat.cluster.format.Mistakes;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
@@ -8,25 +9,27 @@ import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.PlainLine;
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the fields of one object by their descriptions. Unlike {@link Fields}, it notes a mistake
- * and goes on with a stand-in, so that one pass finds all mistakes of a file.
- *
- * <p>It is public for the console's parsers, and not part of the supported Java interface.
+ * Reads the fields of one object by their descriptions. It notes a mistake and goes on with a
+ * stand-in, so that one pass finds all mistakes of a file.
  */
 public final class ObjectReader {
   private static final String NO_TEXT = "?";
 
-  private final Fields fields;
+  private static final int MAX_NAME_CHARS = 70;
+
+  private final Located.Obj object;
   private final Shape.Obj shape;
   private final Mistakes mistakes;
   private final int reportsBefore;
@@ -36,7 +39,7 @@ public final class ObjectReader {
     this.shape = shape;
     this.mistakes = mistakes;
     this.reportsBefore = mistakes.reports();
-    this.fields = new Fields(mistakes.file(), knownFields(object));
+    this.object = knownFields(object);
   }
 
   /** Reads a value that must be an object of this shape, or its shorthand. */
@@ -54,18 +57,29 @@ public final class ObjectReader {
     return standIn(value.place(), shape, mistakes);
   }
 
+  /** Reads an object that may have any fields. */
+  public static ObjectReader open(Located value, Phrase what, Mistakes mistakes) {
+    return of(
+        value,
+        shapeOf(what, value instanceof Located.Obj object ? object.fields().keySet() : List.of()),
+        mistakes);
+  }
+
+  /** A shape that only names its fields. */
+  static Shape.Obj shapeOf(Phrase what, Collection<String> names) {
+    return new Shape.Obj(what, names.stream().<Property<?>>map(Property::flag).toList(), null);
+  }
+
   /** Reads an object of one of several kinds; empty if its kind is not known. */
   public static Optional<ObjectReader> of(Located value, Shape.Tagged shape, Mistakes mistakes) {
-    try {
-      Fields open = Fields.open(mistakes.file(), value, shape.what());
-      String word = open.word(shape.tag(), shape.kinds().keySet());
-      ObjectReader reader = of(value, ScenarioParser.lookUp(shape.kinds(), word), mistakes);
-      reader.tag = word;
-      return Optional.of(reader);
-    } catch (BadScenarioException e) {
-      report(e, mistakes);
-      return Optional.empty();
-    }
+    return open(value, shape.what(), mistakes)
+        .findWord(shape.tag(), shape.kinds().keySet())
+        .map(
+            word -> {
+              ObjectReader reader = of(value, ScenarioParser.lookUp(shape.kinds(), word), mistakes);
+              reader.tag = word;
+              return reader;
+            });
   }
 
   /** An empty object in place of one that was reported. What it lacks is no further mistake. */
@@ -76,13 +90,13 @@ public final class ObjectReader {
     return reader;
   }
 
-  /** Reads some fields of an object whose names have been checked, and throws a mistake. */
+  /**
+   * @deprecated use {@link #open} within {@link #strictly(String, Function)}
+   */
+  @Deprecated
   public static <T> T strictly(Fields fields, Function<ObjectReader, T> parser)
       throws BadScenarioException {
-    List<Property<?>> any =
-        fields.names().stream().<Property<?>>map(name -> Property.flag(name)).toList();
-    Shape.Obj shape = new Shape.Obj(Phrase.EMPTY, any, null);
-    return strictly(fields.file(), mistakes -> parser.apply(of(fields.object(), shape, mistakes)));
+    return fields.read(parser);
   }
 
   /** Runs a parser, and throws its first mistake. The others are suppressed exceptions. */
@@ -107,7 +121,7 @@ public final class ObjectReader {
   /** A misspelt field is read under its likely name, so that it is not missing as well. */
   private Located.Obj knownFields(Located.Obj object) {
     List<String> names = shape.names();
-    Fields given = new Fields(mistakes.file(), object);
+
     Map<String, Located.Field> known = new LinkedHashMap<>();
     object
         .fields()
@@ -118,7 +132,7 @@ public final class ObjectReader {
               } else {
                 Phrase error =
                     FileError.UNKNOWN_FIELD_IN.of(PlainLine.abbreviate(name), shape.what());
-                report(given.unknown(field.place(), error, name, names), mistakes);
+                reportUnknown(field.place(), error, name, names);
                 KeywordMatcher.nearest(name, names)
                     .ifPresent(meant -> known.putIfAbsent(meant, field));
               }
@@ -128,7 +142,7 @@ public final class ObjectReader {
 
   /** The same object, with another value in a field of its shape. */
   public ObjectReader with(Property<?> property, Located value) {
-    Map<String, Located.Field> changed = new LinkedHashMap<>(fields.object().fields());
+    Map<String, Located.Field> changed = new LinkedHashMap<>(object.fields());
     changed.put(property.name(), new Located.Field(value.place(), value));
     ObjectReader reader = new ObjectReader(new Located.Obj(place(), changed), shape, mistakes);
     reader.tag = tag;
@@ -137,23 +151,45 @@ public final class ObjectReader {
 
   // Mistakes
 
-  /** Reads something with {@link Fields}. */
+  /**
+   * @deprecated see {@link Fields}
+   */
+  @Deprecated
   public interface Read<T> {
     T from(Fields fields) throws BadScenarioException;
   }
 
-  /** What was read, or the stand-in after a mistake. */
+  /**
+   * What was read, or the stand-in after a mistake.
+   *
+   * @deprecated see {@link Fields}
+   */
+  @Deprecated
   public <T> T attempt(Read<T> read, T standIn) {
     try {
-      return read.from(fields);
+      return read.from(Fields.open(mistakes.file(), object, shape.what()));
     } catch (BadScenarioException e) {
-      report(e, mistakes);
+      report(new Place(e.line(), e.column()), e.phrase());
       return standIn;
     }
   }
 
-  private static void report(BadScenarioException e, Mistakes mistakes) {
-    mistakes.add(new Mistakes.Position(e.line(), e.column()), e.phrase());
+  /** Reports a value that is not what its field takes. */
+  public void reportWrong(String name, Phrase expected, Located value) {
+    report(value.place(), mustBe(name, expected, value));
+  }
+
+  static Phrase mustBe(String name, Phrase expected, Located value) {
+    Phrase found =
+        value instanceof Located.Arr list
+            ? FileError.LIST_OF.of(list.items().size())
+            : value.describe();
+    return FileError.MUST_BE.of(name, expected, found);
+  }
+
+  /** Refuses a word, lists the known ones, and suggests a similar one. */
+  void reportUnknown(Place place, Phrase error, String typed, Collection<String> known) {
+    report(place, Alternatives.withSuggestion(error, typed, known), Alternatives.anyOf(known));
   }
 
   public void report(Place place, Phrase problem) {
@@ -197,22 +233,45 @@ public final class ObjectReader {
   }
 
   public boolean has(Property<?> property) {
-    return fields.has(property.name());
+    return object.fields().containsKey(property.name());
   }
 
   /** A field's value as it is written. */
   public Optional<Located> value(Property<?> property) {
-    return Optional.ofNullable(fields.object().fields().get(property.name()))
-        .map(Located.Field::value);
+    return Optional.ofNullable(object.fields().get(property.name())).map(Located.Field::value);
   }
 
   public Place place() {
-    return fields.place();
+    return object.place();
   }
 
   /** The place of a field's value, or of the object if it lacks the field. */
   public Place place(Property<?> property) {
     return value(property).map(Located::place).orElse(place());
+  }
+
+  /** The value of a field that must be there. */
+  Optional<Located> required(String name, Phrase expected) {
+    Located.Field field = object.fields().get(name);
+    if (field == null) {
+      report(place(), FileError.MISSING_FIELD.of(name), FileError.FIELD_IS.of(name, expected));
+    }
+    return Optional.ofNullable(field).map(Located.Field::value);
+  }
+
+  /** Such a value as the function converts it, which gives null for one that it does not take. */
+  private <T> Optional<T> read(
+      String name, Phrase expected, Function<Located, @Nullable T> convert) {
+    return required(name, expected).flatMap(value -> convert(name, expected, value, convert));
+  }
+
+  private <T> Optional<T> convert(
+      String name, Phrase expected, Located value, Function<Located, @Nullable T> convert) {
+    T converted = convert.apply(value);
+    if (converted == null) {
+      reportWrong(name, expected, value);
+    }
+    return Optional.ofNullable(converted);
   }
 
   public long wholeNumber(Property<Shape.Whole> property) {
@@ -225,7 +284,27 @@ public final class ObjectReader {
     // The highest value is the stand-in, because the fields that limit others are upper limits.
     return usual != null && !has(property)
         ? usual
-        : attempt(it -> it.wholeNumber(property.name(), least, most), usual == null ? most : usual);
+        : findWholeNumber(property.name(), least, most).orElse(usual == null ? most : usual);
+  }
+
+  Optional<Long> findWholeNumber(String name, long least, long most) {
+    Phrase expected =
+        most == Long.MAX_VALUE
+            ? FileError.NUMBER_AT_LEAST.of(least)
+            : FileError.NUMBER_FROM_TO.of(least, most);
+    return read(
+        name,
+        expected,
+        value ->
+            value instanceof Located.Num(Place _, BigDecimal number) && isWhole(number, least, most)
+                ? number.longValueExact()
+                : null);
+  }
+
+  private static boolean isWhole(BigDecimal number, long least, long most) {
+    return number.compareTo(BigDecimal.valueOf(least)) >= 0
+        && number.compareTo(BigDecimal.valueOf(most)) <= 0
+        && number.stripTrailingZeros().scale() <= 0;
   }
 
   public long wholeNumberUpTo(Property<Shape.Whole> property, long most) {
@@ -235,8 +314,9 @@ public final class ObjectReader {
   /** An optional number whose default depends on other fields. */
   public long wholeNumberOr(Property<Shape.Whole> property, long otherwise) {
     Shape.Whole range = property.shape();
-    return attempt(
-        it -> it.wholeNumber(property.name(), range.least(), range.most(), otherwise), otherwise);
+    return has(property)
+        ? findWholeNumber(property.name(), range.least(), range.most()).orElse(otherwise)
+        : otherwise;
   }
 
   public double number(Property<Shape.Decimal> property) {
@@ -244,7 +324,26 @@ public final class ObjectReader {
     Double usual = range.usual();
     return usual != null && !has(property)
         ? usual
-        : attempt(it -> it.number(property.name(), range.least(), range.most()), range.most());
+        : required(property.name(), describe(range))
+            .map(value -> number(property.name(), value, range))
+            .orElse(range.most());
+  }
+
+  /** An item of a field's list as a number. */
+  public double number(String name, Located item, Shape.Decimal range) {
+    if (item instanceof Located.Num(Place _, BigDecimal number)
+        && number.doubleValue() >= range.least()
+        && number.doubleValue() <= range.most()) {
+      return number.doubleValue();
+    }
+    reportWrong(name, describe(range), item);
+    return range.most();
+  }
+
+  private static Phrase describe(Shape.Decimal range) {
+    return FileError.ANY_NUMBER_FROM_TO.of(
+        BigDecimal.valueOf(range.least()).stripTrailingZeros().toPlainString(),
+        BigDecimal.valueOf(range.most()).stripTrailingZeros().toPlainString());
   }
 
   public boolean yesOrNo(Property<Shape.Flag> property) {
@@ -252,28 +351,69 @@ public final class ObjectReader {
     if (usual != null && !has(property)) {
       return usual;
     }
-    return attempt(it -> it.yesOrNo(property.name()), false);
+    return read(
+            property.name(),
+            FileError.TRUTH.of(),
+            value -> value instanceof Located.Bool flag ? flag.value() : null)
+        .orElse(false);
   }
 
   public String text(Property<Shape.Text> property) {
-    Shape.Text text = property.shape();
-    return attempt(it -> it.text(property.name(), text.expected(), text.mostChars()), NO_TEXT);
+    return findText(property.name(), property.shape(), _ -> true).orElse(NO_TEXT);
   }
 
-  String anyText(Property<Shape.AnyText> property) {
-    return attempt(it -> it.anyText(property.name(), property.shape()), NO_TEXT);
+  /** A text of a certain form; empty after a mistake. */
+  Optional<String> findText(String name, Shape.Text shape, Predicate<String> hasForm) {
+    return readText(
+        name,
+        shape.expected(),
+        text -> !text.isBlank() && text.length() <= shape.mostChars() && hasForm.test(text));
+  }
+
+  public String anyText(Property<Shape.AnyText> property) {
+    Shape.AnyText shape = property.shape();
+    return readText(
+            property.name(),
+            shape.expected(),
+            text ->
+                text.length() >= shape.leastChars()
+                    && text.codePointCount(0, text.length()) <= shape.mostChars())
+        .orElse(NO_TEXT);
+  }
+
+  private Optional<String> readText(String name, Phrase expected, Predicate<String> accepts) {
+    return read(
+        name,
+        expected,
+        value ->
+            value instanceof Located.Text(Place _, String text) && accepts.test(text)
+                ? text
+                : null);
   }
 
   public String name(Property<Shape.Name> property) {
-    return attempt(it -> it.name(property.name()), NO_TEXT);
+    Phrase expected = FileError.PLAIN_NAME.of();
+    Predicate<String> isName = Shape.Name.PATTERN.asMatchPredicate();
+    if (value(property).orElse(null) instanceof Located.Text typed
+        && typed.text().length() <= MAX_NAME_CHARS) {
+      String plain = KeywordMatcher.normalize(typed.text());
+      if (!typed.text().equals(plain) && isName.test(plain)) {
+        report(
+            typed.place(),
+            FileError.DID_YOU_MEAN.of(mustBe(property.name(), expected, typed), plain));
+        return NO_TEXT;
+      }
+    }
+    return readText(property.name(), expected, isName).orElse(NO_TEXT);
   }
 
   /** Null if it is omitted. */
   public @Nullable String policy(Property<Shape.PolicyFile> property) {
-    return has(property)
-        ? attempt(it -> Optional.of(it.policy(property.name())), Optional.<String>empty())
-            .orElse(null)
-        : null;
+    return has(property) ? findPolicy(property.name()).orElse(null) : null;
+  }
+
+  Optional<String> findPolicy(String name) {
+    return readText(name, FileError.POLICY_NAME.of(), Shape.PolicyFile.PATTERN.asMatchPredicate());
   }
 
   public <T> T word(Property<Shape.Words<T>> property) {
@@ -286,8 +426,26 @@ public final class ObjectReader {
 
   /** One of some words that depend on other fields. The stand-in is the likely one. */
   public String word(Property<?> property, Collection<String> words) {
-    String word = attempt(it -> it.word(property.name(), words), "");
-    return word.isEmpty() ? likelyWord(property, words) : word;
+    return findWord(property.name(), words).orElseGet(() -> likelyWord(property, words));
+  }
+
+  private Optional<String> findWord(String name, Collection<String> words) {
+    return read(name, Alternatives.anyOf(words), ObjectReader::asText)
+        .flatMap(text -> match(text, words, typed -> FileError.UNKNOWN_WORD.of(typed, name)));
+  }
+
+  private static Located.@Nullable Text asText(Located value) {
+    return value instanceof Located.Text text ? text : null;
+  }
+
+  private Optional<String> match(
+      Located.Text typed, Collection<String> words, Function<String, Phrase> error) {
+    Optional<String> word = KeywordMatcher.find(typed.text(), words);
+    if (word.isEmpty()) {
+      reportUnknown(
+          typed.place(), error.apply(PlainLine.abbreviate(typed.text())), typed.text(), words);
+    }
+    return word;
   }
 
   private String likelyWord(Property<?> property, Collection<String> words) {
@@ -310,12 +468,14 @@ public final class ObjectReader {
       return List.of();
     }
     Map<String, T> meanings = property.shape().words().meanings();
-    return attempt(it -> it.wordItems(property.name(), meanings.keySet()), List.<Located>of())
-        .stream()
-        .map(item -> attempt(it -> it.word(property.name(), item, meanings.keySet(), error), ""))
-        .map(meanings::get)
-        .filter(Objects::nonNull)
-        .toList();
+    Phrase expected = FileError.LIST_OF.of(Alternatives.anyOf(meanings.keySet()));
+    List<T> found = new ArrayList<>();
+    for (Located item : items(property.name(), expected, 1, meanings.size())) {
+      convert(property.name(), expected, item, ObjectReader::asText)
+          .flatMap(text -> match(text, meanings.keySet(), error))
+          .ifPresent(word -> found.add(ScenarioParser.lookUp(meanings, word)));
+    }
+    return List.copyOf(found);
   }
 
   /** Empty if an optional list is omitted. */
@@ -323,8 +483,20 @@ public final class ObjectReader {
     Shape.ListOf list = property.shape();
     return !property.isRequired() && !has(property)
         ? List.of()
-        : attempt(
-            it -> it.list(property.name(), list.expected(), list.least(), list.most()), List.of());
+        : items(property.name(), list.expected(), list.least(), list.most());
+  }
+
+  List<Located> items(String name, Phrase expected, int least, int most) {
+    return read(
+            name,
+            expected,
+            value ->
+                value instanceof Located.Arr(Place _, List<Located> items)
+                        && items.size() >= least
+                        && items.size() <= most
+                    ? items
+                    : null)
+        .orElse(List.of());
   }
 
   /** An omitted optional object is read as an empty one. */
@@ -334,25 +506,21 @@ public final class ObjectReader {
       return of(new Located.Obj(place(), Map.of()), inner, mistakes);
     }
     Property<Shape.Text> shorthand = inner.shorthand();
-    Read<Optional<Located>> read =
-        it -> {
-          Phrase expected = (shorthand == null ? FileError.AN_OBJECT : FileError.A_TEXT).of();
-          Located value = it.value(property.name(), expected);
-          if (shorthand != null && !(value instanceof Located.Obj)) {
-            // Here, a mistake in the text can name the field that the user wrote.
-            it.text(property.name(), shorthand.shape().expected(), shorthand.shape().mostChars());
-          }
-          return Optional.of(value);
-        };
-    return attempt(read, Optional.empty())
+    return required(
+            property.name(), (shorthand == null ? FileError.AN_OBJECT : FileError.A_TEXT).of())
+        // Here, a mistake in the text can name the field that the user wrote.
+        .filter(
+            value ->
+                shorthand == null
+                    || value instanceof Located.Obj
+                    || findText(property.name(), shorthand.shape(), _ -> true).isPresent())
         .map(value -> of(value, inner, mistakes))
         .orElseGet(() -> standIn(place(), inner, mistakes));
   }
 
   /** Empty after a mistake. */
   public Optional<ObjectReader> tagged(Property<Shape.Tagged> property) {
-    return attempt(
-        it -> of(it.value(property.name(), FileError.AN_OBJECT.of()), property.shape(), mistakes),
-        Optional.empty());
+    return required(property.name(), FileError.AN_OBJECT.of())
+        .flatMap(value -> of(value, property.shape(), mistakes));
   }
 }

@@ -59,41 +59,68 @@ public final class ScenarioParser {
     return ObjectReader.strictly(file, mistakes -> ScenarioFormat.read(document, mistakes));
   }
 
-  /** The algorithm of a scenario, a drill or a demonstration; Raft when the file names none. */
+  /**
+   * @deprecated use {@link ClusterFields}
+   */
+  @Deprecated
   public static Algorithm algorithm(Fields fields) throws BadScenarioException {
-    return ObjectReader.strictly(fields, it -> it.word(ClusterFields.ALGORITHM));
+    return fields.read(it -> it.word(ClusterFields.ALGORITHM));
   }
 
+  /**
+   * @deprecated use {@link ClusterFields}
+   */
+  @Deprecated
   public static int nodes(Fields fields) throws BadScenarioException {
-    return ObjectReader.strictly(fields, it -> (int) it.wholeNumber(ClusterFields.NODES));
+    return fields.read(it -> (int) it.wholeNumber(ClusterFields.NODES));
   }
 
+  /**
+   * @deprecated use {@link ClusterFields}
+   */
+  @Deprecated
   public static int electionTimeoutMs(Fields fields) throws BadScenarioException {
-    return ObjectReader.strictly(
-        fields, it -> (int) it.wholeNumber(ClusterFields.ELECTION_TIMEOUT));
+    return fields.read(it -> (int) it.wholeNumber(ClusterFields.ELECTION_TIMEOUT));
   }
 
+  /**
+   * @deprecated use {@link ClusterFields}
+   */
+  @Deprecated
   public static int heartbeatMs(Fields fields, int electionTimeoutMs) throws BadScenarioException {
-    return ObjectReader.strictly(fields, it -> ClusterFields.heartbeatMs(it, electionTimeoutMs));
+    return fields.read(it -> ClusterFields.heartbeatMs(it, electionTimeoutMs));
   }
 
+  /**
+   * @deprecated use {@link ClusterFields}
+   */
+  @Deprecated
   public static int segmentKb(Fields fields) throws BadScenarioException {
-    return ObjectReader.strictly(fields, it -> (int) it.wholeNumber(ClusterFields.SEGMENT));
+    return fields.read(it -> (int) it.wholeNumber(ClusterFields.SEGMENT));
   }
 
-  /** The engine of a scenario or a drill; the usual one of its algorithm when it names none. */
+  /**
+   * @deprecated use {@link ClusterFields}
+   */
+  @Deprecated
   public static EngineKind engine(Fields fields) throws BadScenarioException {
-    return ObjectReader.strictly(fields, ClusterFields::engine);
+    return fields.read(ClusterFields::engine);
   }
 
-  /** Whether the nodes of a scenario or a drill are processes. */
+  /**
+   * @deprecated use {@link ClusterFields}
+   */
+  @Deprecated
   public static Hosting hosting(Fields fields) throws BadScenarioException {
-    return ObjectReader.strictly(fields, ClusterFields::hosting);
+    return fields.read(ClusterFields::hosting);
   }
 
-  /** The workload of a scenario or a drill; the default one when the file contains none. */
+  /**
+   * @deprecated use {@link ClusterFields}
+   */
+  @Deprecated
   public static WorkloadSettings workload(String file, Fields fields) throws BadScenarioException {
-    return ObjectReader.strictly(new Fields(file, fields.object()), ClusterFields::workload);
+    return fields.in(file).read(ClusterFields::workload);
   }
 
   /** The entry for a word that was already checked. */

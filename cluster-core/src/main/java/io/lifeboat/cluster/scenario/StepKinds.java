@@ -190,7 +190,7 @@ public final class StepKinds {
   }
 
   private static long parseStartTime(ObjectReader step, Context context) {
-    long at = step.attempt(it -> it.wholeNumber(AT.name(), 0, context.durationMs), context.atMs);
+    long at = step.findWholeNumber(AT.name(), 0, context.durationMs).orElse(context.atMs);
     if (at < context.atMs) {
       step.report(
           step.place(AT),

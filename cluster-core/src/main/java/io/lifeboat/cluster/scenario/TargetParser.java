@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.format.Alternatives;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.NodeId;
@@ -63,8 +64,9 @@ final class TargetParser {
 
   Target read(Field field) {
     String name = field.property.name();
-    return step.attempt(
-        it -> read(name, it.value(name, describeExpected(field.roles)), field.roles), STAND_IN);
+    return step.required(name, describeExpected(field.roles))
+        .map(value -> read(name, value, field.roles))
+        .orElse(STAND_IN);
   }
 
   /** A word or a list of words. */
@@ -79,14 +81,13 @@ final class TargetParser {
     }
     List<Target.Selector> selectors = new ArrayList<>();
     for (Located item : items) {
-      selectors.add(
-          step.attempt(it -> parseSelector(it, field, item, roles), Target.ByRole.RANDOM));
+      selectors.add(parseSelector(field, item, roles));
     }
     return new Target(selectors);
   }
 
   private Phrase describeExpected(Set<Target.ByRole> roles) {
-    return Fields.anyOf(validNames(roles));
+    return Alternatives.anyOf(validNames(roles));
   }
 
   private List<String> validNames(Set<Target.ByRole> roles) {
@@ -109,32 +110,31 @@ final class TargetParser {
             : Stream.of(Target.ByRole.EVENT_NODE));
   }
 
-  private void rejectIfNoEvent(Fields fields, String typed, Located.Place place)
-      throws BadScenarioException {
+  private void reportUnknown(String typed, Located.Place place, Set<Target.ByRole> roles) {
     String word = KeywordMatcher.normalize(typed);
     boolean peer = word.equals(Target.ByRole.EVENT_PEER.word());
     if (event == null && (peer || word.equals(Target.ByRole.EVENT_NODE.word()))) {
-      throw fields.problem(place, FileError.EVENT_MISSING.of(word, "when"));
-    }
-    if (event != null && peer) {
-      throw fields.problem(
+      step.report(place, FileError.EVENT_MISSING.of(word, "when"));
+    } else if (event != null && peer) {
+      step.report(
           place,
           FileError.NO_PEER.of(event.externalName()),
-          Fields.anyOf(List.of(Target.ByRole.EVENT_NODE.word())));
+          Alternatives.anyOf(List.of(Target.ByRole.EVENT_NODE.word())));
+    } else {
+      step.reportUnknown(
+          place, FileError.BAD_TARGET.of(PlainLine.abbreviate(typed)), typed, validNames(roles));
     }
   }
 
-  private Target.Selector parseSelector(
-      Fields fields, String field, Located item, Set<Target.ByRole> roles)
-      throws BadScenarioException {
+  private Target.Selector parseSelector(String field, Located item, Set<Target.ByRole> roles) {
     if (!(item instanceof Located.Text(Located.Place place, String typed))) {
-      throw fields.wrong(field, describeExpected(roles), item, item.place());
+      step.reportWrong(field, describeExpected(roles), item);
+      return Target.ByRole.RANDOM;
     }
     String word = KeywordMatcher.find(typed, validNames(roles)).orElse("");
     if (word.isEmpty()) {
-      rejectIfNoEvent(fields, typed, place);
-      throw fields.unknown(
-          place, FileError.BAD_TARGET.of(PlainLine.abbreviate(typed)), typed, validNames(roles));
+      reportUnknown(typed, place, roles);
+      return Target.ByRole.RANDOM;
     }
     Target.Selector selector =
         withEventRoles(roles)

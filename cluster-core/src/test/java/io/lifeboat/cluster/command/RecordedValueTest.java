@@ -3,6 +3,7 @@ package io.lifeboat.cluster.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.keyvalue.RecordedValue;
 import org.junit.jupiter.api.Test;
 
 class RecordedValueTest {

@@ -27,6 +27,18 @@ class HostsFileTest {
   }
 
   @Test
+  void findsAllMistakesInOnePass() {
+    assertThatThrownBy(() -> parse("`name`: `a`, `lifeboat`: `rm`, `nodes`: [`n2`]"))
+        .hasMessageContaining("\"name\"")
+        .satisfies(
+            first ->
+                assertThat(first.getSuppressed())
+                    .satisfiesExactly(
+                        second -> assertThat(second).hasMessageContaining("\"lifeboat\""),
+                        third -> assertThat(third).hasMessageContaining("\"nodes\"")));
+  }
+
+  @Test
   void plainProgramIsUnquotedAndOverridesConfiguredCommand() {
     assertThat(HostsFile.ssh("b", "C:/tools/lifeboat", "agent"))
         .containsSequence("-o", "RemoteCommand=none")

@@ -1,17 +1,20 @@
 package io.lifeboat.console.application.settings;
 
+import io.lifeboat.cluster.format.Alternatives;
+import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.Language;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -19,105 +22,123 @@ import java.util.stream.Stream;
 final class PreferencesJson {
   private static final double FAR = 100_000;
   private static final double SMALLEST_WINDOW = 100;
-  private static final List<String> SETTINGS =
-      List.of(
-          "language",
-          "theme",
-          "textScale",
-          "reduceMotion",
-          "window",
-          "dividers",
-          "decks",
-          "tourSeen");
-  private static final List<String> WINDOW = List.of("x", "y", "width", "height", "maximized");
+  private static final Shape.Decimal DIVIDER = new Shape.Decimal(0, 1, null);
+
+  private static final Property<Shape.Decimal> X = Property.decimal("x", -FAR, FAR);
+  private static final Property<Shape.Decimal> Y = Property.decimal("y", -FAR, FAR);
+  private static final Property<Shape.Decimal> WIDTH =
+      Property.decimal("width", SMALLEST_WINDOW, FAR);
+  private static final Property<Shape.Decimal> HEIGHT =
+      Property.decimal("height", SMALLEST_WINDOW, FAR);
+  private static final Property<Shape.Flag> MAXIMIZED = Property.flag("maximized", false);
+
+  private static final Property<Shape.Words<String>> LANGUAGE =
+      Property.word("language", Stream.of(Language.values()).map(Language::tag).toList());
+  private static final Property<Shape.Words<ThemeChoice>> THEME =
+      Property.constant("theme", ThemeChoice.class);
+  private static final Property<Shape.Decimal> TEXT_SCALE =
+      Property.decimal("textScale", Preferences.LEAST_TEXT_SCALE, Preferences.MAX_TEXT_SCALE);
+  private static final Property<Shape.Flag> REDUCE_MOTION = Property.flag("reduceMotion");
+  private static final Property<Shape.Obj> WINDOW =
+      object("window", X, Y, WIDTH, HEIGHT, MAXIMIZED);
+  private static final Property<Shape.Obj> DIVIDERS = object("dividers");
+  private static final Property<Shape.Obj> DECKS = object("decks");
+  private static final Property<Shape.Flag> TOUR_SEEN = Property.flag("tourSeen");
+  private static final Shape.Obj SETTINGS =
+      Shape.Obj.of(
+          FileError.THE_SETTINGS.of(),
+          LANGUAGE,
+          THEME,
+          TEXT_SCALE,
+          REDUCE_MOTION,
+          WINDOW,
+          DIVIDERS,
+          DECKS,
+          TOUR_SEEN);
 
   private PreferencesJson() {}
 
   static String write(Preferences p) {
     Map<String, Object> json = new LinkedHashMap<>();
-    json.put("language", p.language().tag());
-    json.put("theme", name(p.theme()));
-    json.put("textScale", p.textScale());
-    json.put("reduceMotion", p.reduceMotion());
+    json.put(LANGUAGE.name(), p.language().tag());
+    json.put(THEME.name(), name(p.theme()));
+    json.put(TEXT_SCALE.name(), p.textScale());
+    json.put(REDUCE_MOTION.name(), p.reduceMotion());
     WindowBounds w = p.window();
     if (w != null) {
       Map<String, Object> window = new LinkedHashMap<>();
-      window.put("x", w.x());
-      window.put("y", w.y());
-      window.put("width", w.width());
-      window.put("height", w.height());
-      window.put("maximized", w.maximized());
-      json.put("window", window);
+      window.put(X.name(), w.x());
+      window.put(Y.name(), w.y());
+      window.put(WIDTH.name(), w.width());
+      window.put(HEIGHT.name(), w.height());
+      window.put(MAXIMIZED.name(), w.maximized());
+      json.put(WINDOW.name(), window);
     }
-    json.put("dividers", new TreeMap<>(p.dividers()));
-    json.put("decks", new TreeMap<>(p.decks()));
-    json.put("tourSeen", p.tourSeen());
+    json.put(DIVIDERS.name(), new TreeMap<>(p.dividers()));
+    json.put(DECKS.name(), new TreeMap<>(p.decks()));
+    json.put(TOUR_SEEN.name(), p.tourSeen());
     return JsonMappers.INDENTED.writeValueAsString(json) + "\n";
   }
 
   static Preferences read(String file, String json, Preferences standard)
       throws BadScenarioException {
-    Fields fields =
-        new Fields(file, Located.parse(file, json), FileError.THE_SETTINGS.of(), SETTINGS);
-    return new Preferences(
-        fields.has("language") ? readLanguage(fields) : standard.language(),
-        fields.has("theme") ? fields.constant("theme", ThemeChoice.class) : standard.theme(),
-        fields.has("textScale")
-            ? fields.number("textScale", Preferences.LEAST_TEXT_SCALE, Preferences.MAX_TEXT_SCALE)
-            : standard.textScale(),
-        fields.yesOrNo("reduceMotion", standard.reduceMotion()),
-        fields.has("window")
-            ? readWindow(fields.object("window", named("window"), WINDOW))
-            : standard.window(),
-        fields.has("dividers") ? readDividers(open(file, fields, "dividers")) : standard.dividers(),
-        fields.has("decks") ? readSelectedTabs(open(file, fields, "decks")) : standard.decks(),
-        fields.yesOrNo("tourSeen", standard.tourSeen()));
+    Located document = Located.parse(file, json);
+    return ObjectReader.strictly(
+        file, mistakes -> read(ObjectReader.of(document, SETTINGS, mistakes), standard));
   }
 
-  private static Language readLanguage(Fields fields) throws BadScenarioException {
-    List<String> tags = Stream.of(Language.values()).map(Language::tag).toList();
-    return Language.ofTag(fields.word("language", tags)).orElseThrow();
+  private static Preferences read(ObjectReader it, Preferences standard) {
+    return new Preferences(
+        it.has(LANGUAGE) ? Language.ofTag(it.word(LANGUAGE)).orElseThrow() : standard.language(),
+        it.has(THEME) ? it.word(THEME) : standard.theme(),
+        it.has(TEXT_SCALE) ? it.number(TEXT_SCALE) : standard.textScale(),
+        it.has(REDUCE_MOTION) ? it.yesOrNo(REDUCE_MOTION) : standard.reduceMotion(),
+        it.has(WINDOW) ? readWindow(it.object(WINDOW)) : standard.window(),
+        open(it, DIVIDERS).map(PreferencesJson::readDividers).orElse(standard.dividers()),
+        open(it, DECKS).map(PreferencesJson::readSelectedTabs).orElse(standard.decks()),
+        it.has(TOUR_SEEN) ? it.yesOrNo(TOUR_SEEN) : standard.tourSeen());
   }
 
   private static String name(ThemeChoice theme) {
     return theme.name().toLowerCase(Locale.ROOT);
   }
 
-  private static WindowBounds readWindow(Fields window) throws BadScenarioException {
+  private static WindowBounds readWindow(ObjectReader window) {
     return new WindowBounds(
-        window.number("x", -FAR, FAR),
-        window.number("y", -FAR, FAR),
-        window.number("width", SMALLEST_WINDOW, FAR),
-        window.number("height", SMALLEST_WINDOW, FAR),
-        window.yesOrNo("maximized", false));
+        window.number(X),
+        window.number(Y),
+        window.number(WIDTH),
+        window.number(HEIGHT),
+        window.yesOrNo(MAXIMIZED));
   }
 
-  private static Map<String, List<Double>> readDividers(Fields panes) throws BadScenarioException {
+  private static Map<String, List<Double>> readDividers(ObjectReader panes) {
+    Phrase numbers = FileError.LIST_OF.of(FileError.NUMBERS.of());
     Map<String, List<Double>> dividers = new TreeMap<>();
-    for (String pane : panes.names()) {
-      List<Double> positions = new ArrayList<>();
-      for (Located item :
-          panes.list(pane, FileError.LIST_OF.of(FileError.NUMBERS.of()), 0, Integer.MAX_VALUE)) {
-        positions.add(panes.number(pane, item, 0, 1));
-      }
-      dividers.put(pane, positions);
+    for (String pane : panes.shape().names()) {
+      dividers.put(
+          pane,
+          panes.list(Property.list(pane, DIVIDER, 0, Integer.MAX_VALUE, numbers)).stream()
+              .map(item -> panes.number(pane, item, DIVIDER))
+              .toList());
     }
     return dividers;
   }
 
-  private static Map<String, String> readSelectedTabs(Fields fields) throws BadScenarioException {
+  private static Map<String, String> readSelectedTabs(ObjectReader tabs) {
     Map<String, String> decks = new TreeMap<>();
-    for (String deck : fields.names()) {
-      decks.put(deck, fields.text(deck));
-    }
+    tabs.shape().names().forEach(deck -> decks.put(deck, tabs.anyText(Property.anyText(deck))));
     return decks;
   }
 
-  private static Fields open(String file, Fields fields, String name) throws BadScenarioException {
-    return Fields.open(file, fields.value(name, FileError.AN_OBJECT.of()), named(name));
+  /** An object whose fields are named after the parts of the window. */
+  private static Optional<ObjectReader> open(ObjectReader settings, Property<Shape.Obj> property) {
+    return settings
+        .value(property)
+        .map(value -> ObjectReader.open(value, property.shape().what(), settings.mistakes()));
   }
 
-  private static Phrase named(String field) {
-    return Fields.anyOf(List.of(field));
+  private static Property<Shape.Obj> object(String name, Property<?>... fields) {
+    return Property.of(name, Shape.Obj.of(Alternatives.anyOf(List.of(name)), fields));
   }
 }

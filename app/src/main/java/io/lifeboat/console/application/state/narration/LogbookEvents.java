@@ -13,7 +13,6 @@ import io.lifeboat.cluster.command.LogbookCommand.WriteNote;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.text.FileError;
@@ -107,9 +106,13 @@ public final class LogbookEvents {
   public static BilingualText titleOf(BeginDrill start) {
     String id = start.drill();
     try {
-      Fields drill = Fields.open(id, Located.parse(id, start.definition()), FileError.A_DRILL.of());
+      Located drill = Located.parse(id, start.definition());
       Property<Shape.Obj> title = BilingualText.property("title", BilingualText.MAX_CHARS);
-      return ObjectReader.strictly(drill, it -> BilingualText.read(it, title));
+      return ObjectReader.strictly(
+          id,
+          mistakes ->
+              BilingualText.read(
+                  ObjectReader.open(drill, FileError.A_DRILL.of(), mistakes), title));
     } catch (BadScenarioException e) {
       // The definition may be withheld from a trainee, or come from another version.
       return new BilingualText(id, id);

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.format.Alternatives;
 import io.lifeboat.cluster.format.Mistakes;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
@@ -11,7 +12,6 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ClusterFields;
-import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.scenario.Step;
@@ -184,7 +184,7 @@ public final class DemoParser {
                 part.report(
                     part.place(SAY),
                     FileError.UNKNOWN_WORD.of(word, SAY.name()),
-                    Fields.anyOf(Demo.PLACEHOLDERS)));
+                    Alternatives.anyOf(Demo.PLACEHOLDERS)));
     return part.locate(
         new Part(
             say,

@@ -2,7 +2,6 @@ package io.lifeboat.console.application.training.incident;
 
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
-import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.scenario.Scenario;
@@ -86,11 +85,9 @@ final class IncidentTimeline {
   /** A draw has no steps of its own, and an incident cannot have one. */
   private List<Located> stepsOf(Located malfunction) {
     Phrase expected = FileError.LIST_AT_MOST.of(MAX_STEPS, FileError.STEPS.of());
-    return document.attempt(
-        _ ->
-            Fields.open(document.mistakes().file(), malfunction, FileError.A_MALFUNCTION.of())
-                .list("steps", expected, 0, MAX_STEPS),
-        List.of());
+    return ObjectReader.open(malfunction, FileError.A_MALFUNCTION.of(), document.mistakes())
+        .list(
+            Property.of("steps", new Shape.ListOf(StepKinds.IN_SCENARIO, 0, MAX_STEPS, expected)));
   }
 
   /** A step without a valid time stays after the one before it, and as it is written. */

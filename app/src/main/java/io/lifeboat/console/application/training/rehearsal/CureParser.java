@@ -142,8 +142,7 @@ public final class CureParser {
         .filter(command -> AccessRole.OPERATOR.refusal(command).isEmpty())
         .isEmpty()) {
       fields.report(
-          fields.attempt(it -> it.place(STEP.tag()), fields.place()),
-          FileError.NOT_FOR_TRAINEE.of(step.word()));
+          fields.place(Property.anyText(STEP.tag())), FileError.NOT_FOR_TRAINEE.of(step.word()));
     }
     List<String> tasks = drill.tasks().stream().map(DrillTask::id).toList();
     return new CureStep(

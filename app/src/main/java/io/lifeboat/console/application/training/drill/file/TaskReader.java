@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.training.drill.file;
 
+import io.lifeboat.cluster.format.Alternatives;
 import io.lifeboat.cluster.format.Mistakes;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
-import io.lifeboat.cluster.scenario.Fields;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.text.FileError;
@@ -115,7 +115,7 @@ final class TaskReader {
     ObjectReader cue = task.object(CUE);
     long given = TRIGGERS.stream().filter(cue::has).count();
     if (given != 1 && task.value(CUE).orElse(null) instanceof Located.Obj) {
-      Phrase triggers = Fields.anyOf(TRIGGERS.stream().map(Property::name).toList());
+      Phrase triggers = Alternatives.anyOf(TRIGGERS.stream().map(Property::name).toList());
       cue.report(cue.place(), FileError.ONE_OF_CUE.of(triggers, given));
     }
     return new Cue(given == 0 ? new Cue.Broken(0) : readTrigger(cue), BilingualText.read(cue));

@@ -1,11 +1,16 @@
-package io.lifeboat.cluster.command;
+package io.lifeboat.cluster.storage.keyvalue;
 
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.KeyLimits;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.text.HashedPrefix;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Shortens the long values of commands and outcomes for facts and reports, where each write would
- * otherwise repeat its value three times. A {@link Submission} has the whole value.
+ * otherwise repeat its value three times. A {@code Submission} has the whole value.
  */
 public final class RecordedValue {
   private static final int LONGEST = 1_024;
