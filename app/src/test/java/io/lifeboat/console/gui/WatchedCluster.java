@@ -1,26 +1,24 @@
 package io.lifeboat.console.gui;
 
 import io.lifeboat.cluster.Cluster;
-import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.fact.FactListener;
-import io.lifeboat.cluster.model.ClusterReport;
+import io.lifeboat.cluster.forwarding.ForwardingCluster;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the commands to a cluster, and can hold back its facts so that a window stands still. */
-final class WatchedCluster implements Cluster {
-  private final Cluster cluster;
+final class WatchedCluster extends ForwardingCluster {
   private final AtomicInteger commands = new AtomicInteger();
   private final List<Runnable> held = new ArrayList<>();
   private boolean holding;
 
   WatchedCluster(Cluster cluster) {
-    this.cluster = cluster;
+    super(cluster);
   }
 
   int commandCount() {
@@ -47,33 +45,18 @@ final class WatchedCluster implements Cluster {
 
   @Override
   public AutoCloseable subscribe(FactListener listener) {
-    return cluster.subscribe(record -> deliver(() -> listener.onFact(record)));
+    return super.subscribe(record -> deliver(() -> listener.onFact(record)));
   }
 
   @Override
-  public Submission submit(Command command, Actor actor) {
+  public Submission submit(Command command, Actor actor, @Nullable String name) {
     commands.incrementAndGet();
-    return cluster.submit(command, actor);
-  }
-
-  @Override
-  public ClusterConfig config() {
-    return cluster.config();
-  }
-
-  @Override
-  public CompletionStage<Void> start() {
-    return cluster.start();
-  }
-
-  @Override
-  public ClusterReport report() {
-    return cluster.report();
+    return super.submit(command, actor, name);
   }
 
   @Override
   public void close() {
     releaseFacts();
-    cluster.close();
+    super.close();
   }
 }

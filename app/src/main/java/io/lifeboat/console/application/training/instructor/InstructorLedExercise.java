@@ -12,8 +12,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
-import io.lifeboat.cluster.fact.FactListener;
-import io.lifeboat.cluster.model.ClusterReport;
+import io.lifeboat.cluster.forwarding.ForwardingCluster;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.training.drill.trainee.TraineeCluster;
 import java.util.List;
@@ -141,24 +140,11 @@ public final class InstructorLedExercise {
     }
   }
 
-  private abstract class SharedCluster implements Cluster {
-    @Override
-    public ClusterConfig config() {
-      return cluster.config();
+  private final class InstructorHandle extends ForwardingCluster {
+    InstructorHandle() {
+      super(cluster);
     }
 
-    @Override
-    public ClusterReport report() {
-      return cluster.report();
-    }
-
-    @Override
-    public AutoCloseable subscribe(FactListener listener) {
-      return cluster.subscribe(listener);
-    }
-  }
-
-  private final class InstructorHandle extends SharedCluster {
     @Override
     public ClusterConfig config() {
       return cluster.config().withAccess(cluster.config().access().withRole(AccessRole.INSTRUCTOR));
@@ -170,27 +156,21 @@ public final class InstructorLedExercise {
     }
 
     @Override
-    public Submission submit(Command command, Actor actor) {
+    public Submission submit(Command command, Actor actor, @Nullable String name) {
       return isSavingCheckpoint
           ? createRefusal(Explanation.SAVING_CHECKPOINT)
           : cluster.submit(command, actor == Actor.OPERATOR ? Actor.INSTRUCTOR : actor);
     }
-
-    @Override
-    public void close() {
-      cluster.close();
-    }
   }
 
-  private final class TraineeHandle extends SharedCluster {
+  private final class TraineeHandle extends ForwardingCluster {
+    TraineeHandle() {
+      super(cluster);
+    }
+
     @Override
     public CompletionStage<Void> start() {
       return CompletableFuture.completedStage(null);
-    }
-
-    @Override
-    public Submission submit(Command command, Actor actor) {
-      return submit(command, actor, null);
     }
 
     /** An operator's command without a name comes from this machine's trainee window. */
