@@ -1,25 +1,10 @@
 package io.lifeboat.console.application.scenario.comparison;
 
-import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.concurrent.Threads;
-import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.cluster.model.PolicyLanguage;
-import io.lifeboat.cluster.model.PolicySource;
-import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.ComparisonReport;
-import io.lifeboat.cluster.scenario.Scenario;
-import io.lifeboat.console.application.command.ScenarioCompatibility;
 import io.lifeboat.console.application.files.RefusedFileException;
-import io.lifeboat.console.application.policy.BuiltInPolicies;
-import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
@@ -28,25 +13,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares clusters of different tolerance, and opens and saves reports. Only one comparison runs
- * at a time, and its runs execute sequentially on one thread. All methods except {@link #close} are
- * for the window's thread.
+ * The state of the page that compares clusters: its result, and the one task that may be changing
+ * it. All methods except {@link #close} are for the window's thread.
  */
 public final class ComparisonController {
   private static final Logger log = LoggerFactory.getLogger(ComparisonController.class);
-  private static final long MAX_ENDING_MS = 10_000;
 
   private final ComparisonRunner runner;
   private final ThreadFactory threads;
   private final Executor uiThread;
-  private Map<String, ScenarioSummary> offers = Map.of();
-  private boolean isLoaded;
+  private final ScenarioSummaries summaries;
   private @Nullable Progress progress;
   private @Nullable ComparisonReport report;
   private @Nullable ComparisonResults shown;
   private @Nullable Note note;
   private Runnable onChange = () -> {};
-  private volatile @Nullable RunningTask work;
+  private volatile @Nullable BackgroundTask work;
 
   /**
    * Creates a controller with no result yet.
@@ -58,6 +40,7 @@ public final class ComparisonController {
     this.runner = runner;
     this.threads = threads;
     this.uiThread = uiThread;
+    summaries = new ScenarioSummaries(threads, uiThread);
   }
 
   /** Creates a controller that uses daemon threads. */
@@ -75,29 +58,6 @@ public final class ComparisonController {
   public record Progress(ComparisonRequest order, int number, boolean ending) {
     public ComparedCluster cluster() {
       return order.clusters().get(number - 1);
-    }
-  }
-
-  /** A message, and whether it is an error. */
-  public record Note(Text words, boolean error) {}
-
-  /**
-   * The current task. It is interrupted only once, because a second interrupt would disrupt its
-   * cleanup.
-   */
-  private static final class RunningTask {
-    private final Thread thread;
-    private boolean interrupted;
-
-    RunningTask(Thread thread) {
-      this.thread = thread;
-    }
-
-    synchronized void interrupt() {
-      if (!interrupted) {
-        interrupted = true;
-        thread.interrupt();
-      }
     }
   }
 
@@ -125,28 +85,8 @@ public final class ComparisonController {
     return note;
   }
 
-  /** The description of the scenario, once it was read. */
-  public Optional<ScenarioSummary> scenarioSummary(String scenario) {
-    return Optional.ofNullable(offers.get(scenario));
-  }
-
-  /** Loads the scenarios if necessary. Called when the panel is visible. */
-  public void refresh() {
-    if (!isLoaded) {
-      isLoaded = true;
-      threads
-          .newThread(
-              () -> {
-                Map<String, ScenarioSummary> read = new LinkedHashMap<>();
-                BuiltInScenarios.NAMES.forEach(name -> read.put(name, ScenarioSummary.of(name)));
-                uiThread.execute(
-                    () -> {
-                      offers = read;
-                      onChange.run();
-                    });
-              })
-          .start();
-    }
+  public ScenarioSummaries summaries() {
+    return summaries;
   }
 
   // Comparing
@@ -160,64 +100,21 @@ public final class ComparisonController {
     shown = null;
     note = null;
     progress = new Progress(order, 1, false);
-    start(() -> compare(order));
+    start(
+        () ->
+            new ComparisonSeries(runner, order)
+                .run(number -> uiThread.execute(() -> onRunStarted(number)), this::publish));
   }
 
   /** Cancels the current run. Earlier results are kept. */
   public void cancel() {
     Progress now = progress;
-    RunningTask underWay = work;
+    BackgroundTask underWay = work;
     if (now != null && underWay != null) {
       progress = new Progress(now.order(), now.number(), true);
       underWay.interrupt();
       onChange.run();
     }
-  }
-
-  private Note compare(ComparisonRequest order) {
-    List<ComparedRun> runs = new ArrayList<>();
-    int all = order.clusters().size();
-    try {
-      Scenario scenario = BuiltInScenarios.load(order.scenario());
-      for (ComparedCluster cluster : order.clusters()) {
-        if (!cluster.isAlgorithm() || cluster == ComparedCluster.RAFT) {
-          continue;
-        }
-        EngineKind engine = cluster.engine();
-        Optional<Text> unfit =
-            ScenarioCompatibility.findProblem(scenario.on(engine, scenario.hosting()))
-                .or(() -> ScenarioCompatibility.findProblem(scenario.config(0).withEngine(engine)));
-        if (unfit.isPresent()) {
-          return new Note(unfit.get(), true);
-        }
-      }
-      PolicySource policy = policy(scenario);
-      ClusterConfig config = scenario.config(order.seed()).withPolicy(policy);
-      for (ComparedCluster cluster : order.clusters()) {
-        int number = runs.size() + 1;
-        uiThread.execute(() -> onRunStarted(number));
-        runs.add(runner.run(scenario, config, cluster.variant(scenario.tolerance())));
-        ComparisonReport soFar =
-            new ComparisonReport(scenario.name(), order.seed(), policy.fileName(), runs);
-        ComparisonResults results = ComparisonResults.of(soFar);
-        uiThread.execute(() -> publishResult(soFar, results));
-      }
-      return new Note(Text.of(ComparisonMsg.NOTE_DONE, all), false);
-    } catch (InterruptedException e) {
-      log.debug("Given up", e);
-      return new Note(Text.of(ComparisonMsg.NOTE_CANCELLED, runs.size(), all), false);
-    } catch (RuntimeException e) {
-      log.error("LB-006: the comparison failed", e);
-      return new Note(Text.of(ComparisonMsg.NOTE_FAILED, runs.size(), all, e.toString()), true);
-    }
-  }
-
-  /** The policy of the scenario, or else the default one. */
-  private static PolicySource policy(Scenario scenario) {
-    String named = scenario.policy();
-    return named == null
-        ? BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA)
-        : BuiltInPolicies.find(named).orElseThrow(() -> new IllegalStateException(named));
   }
 
   private void onRunStarted(int number) {
@@ -228,10 +125,15 @@ public final class ComparisonController {
     }
   }
 
-  private void publishResult(ComparisonReport next, ComparisonResults results) {
-    report = next;
-    shown = results;
-    onChange.run();
+  /** Called on the task's thread. */
+  private void publish(ComparisonReport next) {
+    ComparisonResults results = ComparisonResults.of(next);
+    uiThread.execute(
+        () -> {
+          report = next;
+          shown = results;
+          onChange.run();
+        });
   }
 
   // Files
@@ -244,9 +146,7 @@ public final class ComparisonController {
     start(
         () -> {
           try {
-            ComparisonReport read = ReportFiles.read(file);
-            ComparisonResults results = ComparisonResults.of(read);
-            uiThread.execute(() -> publishResult(read, results));
+            publish(ReportFiles.read(file));
             return new Note(Text.of(ComparisonMsg.NOTE_OPENED, ReportFiles.name(file)), false);
           } catch (RefusedFileException e) {
             log.debug("Refused: {}", file, e);
@@ -276,19 +176,11 @@ public final class ComparisonController {
   // Work
 
   private void start(Supplier<Note> task) {
-    Thread thread =
-        threads.newThread(
-            () -> {
-              Note[] taskNote = new Note[1];
-              try {
-                taskNote[0] = task.get();
-              } finally {
-                uiThread.execute(() -> onTaskFinished(taskNote[0]));
-              }
-            });
-    work = new RunningTask(thread);
+    BackgroundTask next =
+        new BackgroundTask(threads, task, result -> uiThread.execute(() -> onTaskFinished(result)));
+    work = next;
     onChange.run();
-    thread.start();
+    next.start();
   }
 
   private void onTaskFinished(@Nullable Note taskNote) {
@@ -300,13 +192,9 @@ public final class ComparisonController {
 
   /** Cancels the current task and waits until its cluster is closed. */
   public void close() {
-    RunningTask underWay = work;
-    if (underWay == null) {
-      return;
-    }
-    underWay.interrupt();
-    if (!Threads.join(underWay.thread, MAX_ENDING_MS)) {
-      log.warn("A comparison was still under way when the console ended");
+    BackgroundTask underWay = work;
+    if (underWay != null) {
+      underWay.interruptAndWait();
     }
   }
 }

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparedCluster;
 import io.lifeboat.console.application.scenario.comparison.ComparisonController;
 import io.lifeboat.console.application.scenario.comparison.ComparisonController.Progress;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRequest;
+import io.lifeboat.console.application.scenario.comparison.Note;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.EnumSet;
@@ -78,7 +79,8 @@ final class ComparisonModel {
   /** The scenario's description, once loaded. */
   Optional<Text> scenarioDescription(String language) {
     return comparisons
-        .scenarioSummary(scenario)
+        .summaries()
+        .find(scenario)
         .map(
             it ->
                 Text.of(ComparisonMsg.OFFER, it.description(language), it.durationMs() / 1_000.0));
@@ -105,13 +107,13 @@ final class ComparisonModel {
     if (comparisons.isBusy()) {
       return Text.of(ComparisonMsg.WORKING);
     }
-    ComparisonController.Note note = comparisons.note();
+    Note note = comparisons.note();
     return note == null ? null : note.words();
   }
 
   /** Whether the status is an error. */
   boolean isError() {
-    ComparisonController.Note note = comparisons.note();
+    Note note = comparisons.note();
     return !comparisons.isBusy() && note != null && note.error();
   }
 

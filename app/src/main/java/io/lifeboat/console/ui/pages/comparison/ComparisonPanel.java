@@ -107,7 +107,7 @@ public final class ComparisonPanel extends BorderPane {
 
   /** Updates the panel while it is visible. */
   public void show() {
-    comparisons.refresh();
+    comparisons.summaries().load(this::refresh);
   }
 
   /** Focuses the start of the form. */

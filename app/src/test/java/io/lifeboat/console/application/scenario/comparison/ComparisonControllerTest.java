@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.ComparisonReader;
-import io.lifeboat.console.application.scenario.comparison.ComparisonController.Note;
 import io.lifeboat.console.application.scenario.comparison.ComparisonController.Progress;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import java.nio.file.Files;
@@ -236,10 +235,10 @@ class ComparisonControllerTest {
   @Test
   void loadsScenarioDescriptionsOnRefresh() {
     ComparisonController comparisons = createController(refusing());
-    assertThat(comparisons.scenarioSummary("leader-loss")).isEmpty();
-    comparisons.refresh();
-    until(() -> comparisons.scenarioSummary("leader-loss").isPresent());
-    ScenarioSummary offer = comparisons.scenarioSummary("leader-loss").orElseThrow();
+    assertThat(comparisons.summaries().find("leader-loss")).isEmpty();
+    comparisons.summaries().load(() -> {});
+    until(() -> comparisons.summaries().find("leader-loss").isPresent());
+    ScenarioSummary offer = comparisons.summaries().find("leader-loss").orElseThrow();
     assertThat(offer.durationMs()).isEqualTo(15_000);
     assertThat(offer.description("en")).isNotBlank().isNotEqualTo(offer.description("zh"));
   }
