@@ -3,6 +3,7 @@ package io.lifeboat.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
@@ -11,6 +12,9 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -23,16 +27,60 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks that every released public member still exists. The list has the format of javap. */
 class ReleasedApiTest {
   private static final String ROOT = "io.lifeboat.cluster.";
+  private static final List<String> PROMISED_PACKAGES =
+      List.of("", "client", "command", "fact", "history", "model", "scenario");
 
   @ParameterizedTest
   @CsvSource({"34639ca, 3143", "a9149d1, 3649", "c609389, 4091", "55927ab, 4371"})
   void keepsEveryReleasedMember(String version, int members) throws IOException {
-    try (InputStream list = getClass().getResourceAsStream("/released/" + version + "-api.txt")) {
-      List<String> released = new String(list.readAllBytes(), UTF_8).lines().toList();
+    List<String> released = read(version + "-api.txt");
 
-      assertThat(released).hasSize(members);
-      assertThat(missing(released)).isEmpty();
+    assertThat(released).hasSize(members);
+    assertThat(missing(released)).isEmpty();
+  }
+
+  /** Whatever is public in these packages is promised with the next release. */
+  @Test
+  void newPublicTypesAreListedOnPurpose() throws Exception {
+    assertThat(publicTypesExcept(read("55927ab-api.txt")))
+        .as("new public types, which belong in released/added-types.txt or in another package")
+        .containsExactlyInAnyOrderElementsOf(read("added-types.txt"));
+  }
+
+  @Test
+  void findsTypeThatNoListHas() throws Exception {
+    List<String> released = new ArrayList<>(read("55927ab-api.txt"));
+    released.removeAll(List.of("Cluster", "fact.Fact$LinkCut"));
+
+    assertThat(publicTypesExcept(released)).contains("Cluster", "fact.Fact$LinkCut");
+  }
+
+  private static List<String> read(String list) throws IOException {
+    try (InputStream in = ReleasedApiTest.class.getResourceAsStream("/released/" + list)) {
+      return new String(in.readAllBytes(), UTF_8).lines().toList();
     }
+  }
+
+  private static List<String> publicTypesExcept(List<String> known) throws Exception {
+    Path root = Path.of(Cluster.class.getResource("Cluster.class").toURI()).getParent();
+    List<String> found = new ArrayList<>();
+    for (String promised : PROMISED_PACKAGES) {
+      try (Stream<Path> files = Files.list(root.resolve(promised))) {
+        files
+            .map(file -> root.relativize(file).toString().replace(File.separatorChar, '.'))
+            .filter(name -> name.endsWith(".class"))
+            .map(name -> name.replaceFirst("\\.class$", ""))
+            .filter(name -> !known.contains(name) && isReachable(name))
+            .forEach(found::add);
+      }
+    }
+    return found;
+  }
+
+  private static boolean isReachable(String name) {
+    int nested = name.lastIndexOf('$');
+    return linesOf(name).findAny().isPresent()
+        && (nested < 0 || isReachable(name.substring(0, nested)));
   }
 
   @Test
