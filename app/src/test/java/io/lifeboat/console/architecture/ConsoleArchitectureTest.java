@@ -10,6 +10,7 @@ import io.lifeboat.console.architecture.canary.application.KnowsAView;
 import io.lifeboat.console.architecture.canary.application.KnowsTheEngine;
 import io.lifeboat.console.architecture.canary.application.LogicWithAColour;
 import io.lifeboat.console.architecture.canary.application.state.KnowsItsReducer;
+import io.lifeboat.console.architecture.canary.application.state.reducer.Folds;
 import io.lifeboat.console.architecture.canary.cli.CommandWithAWindow;
 import io.lifeboat.console.architecture.canary.ui.dock.timeline.Ping;
 import io.lifeboat.console.architecture.canary.ui.pages.data.log.ReadsShortcutKey;
@@ -104,11 +105,11 @@ final class ConsoleArchitectureTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> noPackageCyclesInUiOrCli() {
+  Stream<DynamicTest> noPackageCycles() {
     return guarded(
-        ConsoleRules.noCyclesInTheWindowNorTheCommandLine(CONSOLE),
-        ConsoleRules.noCyclesInTheWindowNorTheCommandLine(Canaries.ROOT),
-        Set.of(Ping.class, Pong.class));
+        ConsoleRules.noCycles(CONSOLE),
+        ConsoleRules.noCycles(Canaries.ROOT),
+        Set.of(Ping.class, Pong.class, KnowsItsReducer.class, Folds.class));
   }
 
   @TestFactory

@@ -110,6 +110,8 @@ final class ConsoleRules {
     return noClasses()
         .that(not(ofEtcd))
         .and()
+        .doNotHaveFullyQualifiedName(root + ".application.state.narration.Narrator")
+        .and()
         .haveNameNotMatching(
             root
                 + ".(application.engine.wiring.EngineAdapters|cli.Subcommands|ui.pages.hosts.HostsPage)")
@@ -130,9 +132,9 @@ final class ConsoleRules {
   }
 
   /** One slice a package, not one for all of ui: a slice too high cannot fail. */
-  static ArchRule noCyclesInTheWindowNorTheCommandLine(String root) {
+  static ArchRule noCycles(String root) {
     return slices()
-        .matching(root + ".(ui|cli).(**)")
+        .matching(root + ".(**)")
         .should()
         .beFreeOfCycles()
         .because("a cycle of packages is one package")

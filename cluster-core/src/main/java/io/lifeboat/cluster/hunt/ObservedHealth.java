@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SwitchPosition;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * What is still wrong with a cluster that serves again, according to the facts. It shares no code
  * with the console's alarms, because it is used to check them.
  */
-final class ObservedHealth {
+public final class ObservedHealth {
   private static final long MINUTE_MICROS = 60_000_000;
   private static final int FLAPPING_ELECTIONS = 3;
 
@@ -34,6 +35,24 @@ final class ObservedHealth {
           FaultKind.WIPED_DISK,
           FaultKind.STATE,
           FaultKind.WRONG_APPLY);
+
+  /** These must end once the cluster serves and no fault is in force. */
+  private static final Set<String> PASSING_ALARMS =
+      Set.of(
+          "quorum-lost",
+          "no-leader",
+          "service-unavailable",
+          "requests-failing",
+          "stale-leader",
+          "replica-not-applying",
+          "no-credentials",
+          "replica-lagging",
+          "shed-rate",
+          "breaker-open",
+          "policy-faulted",
+          "force-expiring",
+          "link-degraded",
+          "scrub-overdue");
 
   private final ObservedQuorum quorum = new ObservedQuorum();
   private final ObservedCopies copies = new ObservedCopies();
@@ -125,32 +144,49 @@ final class ObservedHealth {
 
   /** Whether the alarm may stay while the cluster serves and nothing is {@link #inForce}. */
   boolean hasCause(String alarm) {
-    return switch (alarm) {
-      // It never clears, and the checks judge its cause.
-      case "safety-broken" -> true;
-      case "node-down", "quorum-margin-zero" -> !members().stream().allMatch(quorum::isUp);
-      case "degraded", "emergency" -> !members().stream().allMatch(this::isUpAndIntact);
-      case "corruption-found" -> !badFiles.isEmpty() || !quarantined.isEmpty();
-      case "quarantined" -> !quarantined.isEmpty();
-      case "replica-differs" -> !badState.isEmpty();
-      case "cannot-tell" -> disputing.size() > 1;
-      case "repair-failed" ->
-          failedRepairs.stream()
-              .anyMatch(node -> !isUpAndIntact(node) || !quorum.voters().contains(node));
-      case "leader-flapping" ->
-          electionMicros.stream().filter(at -> nowMicros - at <= MINUTE_MICROS).count()
-              >= FLAPPING_ELECTIONS;
-      case "disk-full" -> members().stream().anyMatch(fullDisks::contains);
-      case "slow-disk" -> members().stream().anyMatch(slowDisks::contains);
-      case "certificate-refused" -> !certificates.refused().isEmpty();
-      case "certificate-expiring" ->
-          certificates.all().stream().anyMatch(CertificateInfo::needsRenewal);
-      case "store-nearly-full" -> quota != null && 4 * quota.bytes() >= 3 * quota.quotaBytes();
-      case "store-full" -> quota != null && quota.refusesLargestWrite();
-      case "no-space" -> outOfSpace;
-      case "store-corrupt", "store-alarm" -> !storeAlarms.isEmpty();
-      default -> false;
-    };
+    return causes().getOrDefault(alarm, false);
+  }
+
+  /** The alarms that it knows. A test of the console compares them with its catalogue. */
+  public static Set<String> alarms() {
+    return new ObservedHealth().causes().keySet();
+  }
+
+  private Map<String, Boolean> causes() {
+    boolean isAnyDown = !members().stream().allMatch(quorum::isUp);
+    boolean isAnyImpaired = !members().stream().allMatch(this::isUpAndIntact);
+    Map<String, Boolean> causes = new HashMap<>();
+    PASSING_ALARMS.forEach(alarm -> causes.put(alarm, false));
+    // It never clears, and the checks judge its cause.
+    causes.put("safety-broken", true);
+    causes.put("node-down", isAnyDown);
+    causes.put("quorum-margin-zero", isAnyDown);
+    causes.put("degraded", isAnyImpaired);
+    causes.put("emergency", isAnyImpaired);
+    causes.put("corruption-found", !badFiles.isEmpty() || !quarantined.isEmpty());
+    causes.put("quarantined", !quarantined.isEmpty());
+    causes.put("replica-differs", !badState.isEmpty());
+    causes.put("cannot-tell", disputing.size() > 1);
+    causes.put(
+        "repair-failed",
+        failedRepairs.stream()
+            .anyMatch(node -> !isUpAndIntact(node) || !quorum.voters().contains(node)));
+    causes.put(
+        "leader-flapping",
+        electionMicros.stream().filter(at -> nowMicros - at <= MINUTE_MICROS).count()
+            >= FLAPPING_ELECTIONS);
+    causes.put("disk-full", members().stream().anyMatch(fullDisks::contains));
+    causes.put("slow-disk", members().stream().anyMatch(slowDisks::contains));
+    causes.put("certificate-refused", !certificates.refused().isEmpty());
+    causes.put(
+        "certificate-expiring",
+        certificates.all().stream().anyMatch(CertificateInfo::needsRenewal));
+    causes.put("store-nearly-full", quota != null && 4 * quota.bytes() >= 3 * quota.quotaBytes());
+    causes.put("store-full", quota != null && quota.refusesLargestWrite());
+    causes.put("no-space", outOfSpace);
+    causes.put("store-corrupt", !storeAlarms.isEmpty());
+    causes.put("store-alarm", !storeAlarms.isEmpty());
+    return causes;
   }
 
   /** Includes those without a vote, because an operator counts on them. */

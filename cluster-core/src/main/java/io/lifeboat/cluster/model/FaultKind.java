@@ -35,7 +35,7 @@ public enum FaultKind {
   WIPED_DISK,
   /** A node's writes to its disk are delayed. */
   SLOW_DISK,
-  /** This and the following kinds are described in {@link Hazard}. */
+  /** The kinds from here to {@link #QUOTA} are described in {@link Hazard}. */
   MEMORY,
   DISK,
   CLOCK,

@@ -2,7 +2,10 @@ package io.lifeboat.cluster.model;
 
 import java.util.Locale;
 
-/** Faults in a node's environment: its machine, its clock, its keys and its connections. */
+/**
+ * Faults in a node's environment that share one command, because recordings store them so. A new
+ * fault gets a record of its own instead.
+ */
 public enum Hazard {
   /** Every node on its host is killed. */
   LOSE_HOST(FaultKind.KILL, 0),

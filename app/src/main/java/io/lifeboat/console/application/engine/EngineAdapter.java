@@ -2,10 +2,8 @@ package io.lifeboat.console.application.engine;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
-import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -16,11 +14,6 @@ import org.jspecify.annotations.Nullable;
 public interface EngineAdapter {
   /** The line that introduces the engine where users choose one. */
   MessageKey introduction();
-
-  /** The event for a fact that only this engine reports; null if there is none. */
-  default @Nullable EventText describe(Fact fact) {
-    return null;
-  }
 
   /** Whether the reason why a node does not run shows that its files are gone. */
   default boolean hasLostFiles(ObservedNode node) {

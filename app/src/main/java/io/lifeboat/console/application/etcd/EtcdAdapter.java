@@ -2,35 +2,20 @@ package io.lifeboat.console.application.etcd;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
-import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** What etcd adds to the console, and the only way into this package from its layer. */
 public final class EtcdAdapter implements EngineAdapter {
   @Override
   public MessageKey introduction() {
     return EtcdMsg.NEW_CLUSTER;
-  }
-
-  @Override
-  public @Nullable EventText describe(Fact fact) {
-    return switch (fact) {
-      case Fact.StoreAlarm f -> EtcdEvents.storeAlarm(f);
-      case Fact.SpaceAlarm f -> EtcdEvents.spaceAlarm(f);
-      case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
-      case Fact.KeysDeleted f -> EtcdEvents.keysDeleted(f);
-      case Fact.KeysOverwritten f -> EtcdEvents.keysOverwritten(f);
-      default -> null;
-    };
   }
 
   /** etcd has no scan. It exits with one of these errors when a member's files are gone. */

@@ -52,17 +52,32 @@ final class Routes {
       return Response.line(403, messages.get(TerminalMsg.CLUSTER_HIDDEN));
     }
     String path = exchange.getRequestURI().getPath();
-    if (path.startsWith(KeyRequests.PATH)) {
-      return new KeyRequests(clients, state, messages).answer(exchange);
+    boolean reads = Set.of("GET", "HEAD").contains(exchange.getRequestMethod());
+    return switch (Route.of(path)) {
+      case KEYS -> new KeyRequests(clients, state, messages).answer(exchange);
+      case HEALTH -> reads ? health(state.get(), messages) : readOnly(messages);
+      case METRICS -> reads ? Metrics.of(state.get(), counters) : readOnly(messages);
+      case UNKNOWN -> Response.line(404, messages.get(HttpMsg.WRONG_PATH));
+    };
+  }
+
+  private enum Route {
+    KEYS,
+    HEALTH,
+    METRICS,
+    UNKNOWN;
+
+    static Route of(String path) {
+      return switch (path) {
+        case "/health" -> HEALTH;
+        case "/metrics" -> METRICS;
+        default -> path.startsWith(KeyRequests.PATH) ? KEYS : UNKNOWN;
+      };
     }
-    if (!path.equals("/health") && !path.equals("/metrics")) {
-      return Response.line(404, messages.get(HttpMsg.WRONG_PATH));
-    }
-    if (!Set.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
-      return Response.allowingOnly("GET, HEAD", messages);
-    }
-    ConsoleState now = state.get();
-    return path.equals("/health") ? health(now, messages) : Metrics.of(now, counters);
+  }
+
+  private static Response readOnly(Messages messages) {
+    return Response.allowingOnly("GET, HEAD", messages);
   }
 
   private static Response health(ConsoleState state, Messages messages) {

@@ -103,7 +103,7 @@ public record ConsoleState(
   /** Returns a copy with different alarms and their events. */
   @SuppressWarnings("ReferenceEquality") // Unchanged parts are shared between states.
   public ConsoleState withAlarms(AlarmSummary next, Chronicle<ClusterEvent> events) {
-    boolean sameEvents = events == record.occurrences();
+    boolean sameEvents = events == record.events();
     if (sameEvents && next == alarms) {
       return this;
     }
@@ -185,12 +185,12 @@ public record ConsoleState(
   }
 
   public List<ClusterEvent> events() {
-    return record.occurrences();
+    return record.events();
   }
 
   /** How many older events were dropped. */
   public long droppedEventCount() {
-    return record.occurrences().droppedCount();
+    return record.events().droppedCount();
   }
 
   public List<Failover> failovers() {

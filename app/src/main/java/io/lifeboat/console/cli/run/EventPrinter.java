@@ -112,9 +112,9 @@ final class EventPrinter implements RunListener, AutoCloseable {
             || isReadResult(record.fact(), after.state())
             || isFirstSnapshotChunk(record.fact(), after.state());
     for (Narrator.NarratedEvent event : before.eventsOf(record, after)) {
-      if (worthALine || event.calledOut()) {
+      if (worthALine || event.isDerived()) {
         print(event.event());
-        if (!event.calledOut()
+        if (!event.isDerived()
             && record.fact() instanceof Fact.CommandCompleted completed
             && (completed.outcome() instanceof Outcome.Fail || hasKeptDamagedData(completed))) {
           out.println(
@@ -123,7 +123,7 @@ final class EventPrinter implements RunListener, AutoCloseable {
         }
       }
     }
-    after.state().record().occurrences().since(before.state().record().occurrences()).stream()
+    after.state().record().events().since(before.state().record().events()).stream()
         .filter(occurrence -> occurrence.category() == ClusterEvent.Category.ALARM)
         .forEach(this::print);
   }

@@ -25,7 +25,7 @@ final class Landmarks {
    */
   static final int MAX_OF_A_KIND = 20_000;
 
-  private final LongColumn occurrences = new LongColumn();
+  private final LongColumn events = new LongColumn();
   private final List<Landmark> found = new ArrayList<>();
   private final Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
   private int electionCount;
@@ -34,7 +34,7 @@ final class Landmarks {
 
   /** The times of all events, in order. */
   LongColumn eventTimes() {
-    return occurrences;
+    return events;
   }
 
   synchronized List<Landmark> list() {
@@ -60,11 +60,11 @@ final class Landmarks {
   }
 
   private void onEvent(ClusterEvent event, long latest) {
-    int size = occurrences.size();
-    long before = size == 0 ? 0 : occurrences.get(size - 1);
+    int size = events.size();
+    long before = size == 0 ? 0 : events.get(size - 1);
     long at = Math.clamp(event.atMicros(), before, Math.max(before, latest));
     if (size == 0 || at > before) {
-      occurrences.add(at);
+      events.add(at);
     }
     MessageKey key = event.title().key();
     if (key == AlarmMsg.ALARM_RAISED) {

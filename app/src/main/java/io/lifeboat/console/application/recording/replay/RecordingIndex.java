@@ -377,7 +377,7 @@ public final class RecordingIndex implements AutoCloseable {
         times.add(lastMicros);
       }
       count++;
-      landmarks.onLine(line, reducer.state().record().occurrences(), lastMicros);
+      landmarks.onLine(line, reducer.state().record().events(), lastMicros);
       if (checkpoints.isDue(count)) {
         checkpoints.add(reducer);
       }

@@ -58,7 +58,7 @@ public final class RunReader {
   private History.End end = History.End.OPEN;
   private boolean shortOfSpace;
   private boolean hasDrill;
-  private final ReportEvents occurrences = new ReportEvents(MAX_EVENTS);
+  private final ReportEvents events = new ReportEvents(MAX_EVENTS);
   private final List<Failover> failovers = new ArrayList<>();
   private @Nullable Chronicle<ClusterEvent> recentEvents;
   private @Nullable AlarmTransition lastTransition;
@@ -109,7 +109,7 @@ public final class RunReader {
 
   private void accept(HistoryLine line) {
     reducer = ReplayReducer.next(reducer, line);
-    collectEvents(reducer.state().record().occurrences());
+    collectEvents(reducer.state().record().events());
     collectAlarms(reducer.state().alarms().history());
     switch (line) {
       case HistoryLine.OfFact(FactRecord record) -> {
@@ -168,7 +168,7 @@ public final class RunReader {
   private void collectEvents(Chronicle<ClusterEvent> all) {
     if (all != recentEvents) {
       recentEvents = all;
-      occurrences.update(all);
+      events.update(all);
     }
   }
 
@@ -256,7 +256,7 @@ public final class RunReader {
         new RunReport.Completeness(factCount, missingFacts, end, shortOfSpace, damage),
         last,
         failovers,
-        new RunReport.EventLog(occurrences.events(), occurrences.omittedCount()),
+        new RunReport.EventLog(events.events(), events.omittedCount()),
         alarms,
         List.copyOf(deeds.values()),
         repairs,

@@ -11,7 +11,6 @@ import static io.lifeboat.console.application.state.alarm.AlarmKind.NO_LEADER;
 import static io.lifeboat.console.application.state.alarm.AlarmKind.QUARANTINED;
 import static io.lifeboat.console.application.state.alarm.AlarmKind.QUORUM_LOST;
 import static io.lifeboat.console.application.state.alarm.AlarmKind.QUORUM_MARGIN_ZERO;
-import static io.lifeboat.console.application.state.alarm.AlarmKind.REPLICA_DIFFERS;
 import static io.lifeboat.console.application.state.alarm.AlarmKind.REPLICA_NOT_APPLYING;
 import static io.lifeboat.console.application.state.alarm.AlarmKind.SERVICE_UNAVAILABLE;
 
@@ -42,18 +41,6 @@ final class AlarmCauses {
 
   private static final Set<AlarmKind> OVERLOAD =
       Set.of(EMERGENCY, BREAKER_OPEN, AlarmKind.REQUESTS_FAILING, DEGRADED, AlarmKind.SHED_RATE);
-
-  /** A policy degrades the service for as long as a replica is known to be damaged. */
-  private static final Set<AlarmKind> DAMAGE =
-      Set.of(REPLICA_DIFFERS, AlarmKind.CANNOT_TELL, AlarmKind.CORRUPTION_FOUND, QUARANTINED);
-
-  /** These look like overload at the gateway, which counts their refusals. */
-  private static final Set<AlarmKind> REFUSING_STORE =
-      Set.of(
-          AlarmKind.STORE_FULL,
-          AlarmKind.NO_SPACE,
-          AlarmKind.STORE_CORRUPT,
-          AlarmKind.NO_CREDENTIALS);
 
   /** A failure raises its client-facing alarms within this time. */
   private static final long AT_ONCE_MICROS = 15_000_000;
@@ -155,7 +142,7 @@ final class AlarmCauses {
       return hasCommonSubject(effect, cause);
     }
     if (effect.key().kind() == AlarmKind.REQUESTS_FAILING
-        && (kind == LINK_DEGRADED || DAMAGE.contains(kind))) {
+        && (kind == LINK_DEGRADED || kind.has(AlarmTrait.DAMAGE))) {
       return effect.raisedMicros() <= cause.raisedMicros() + AT_ONCE_MICROS;
     }
     return switch (effect.key().kind()) {
@@ -169,8 +156,8 @@ final class AlarmCauses {
           FORCE_EXPIRING ->
           SERVICE.getOrDefault(effect.key().kind(), Set.of()).contains(kind)
               || isRecentDisruption(cause, effect)
-              || (REFUSING_STORE.contains(kind) && OVERLOAD.contains(effect.key().kind()))
-              || (DAMAGE.contains(kind)
+              || (kind.has(AlarmTrait.REFUSES_WRITES) && OVERLOAD.contains(effect.key().kind()))
+              || (kind.has(AlarmTrait.DAMAGE)
                   && (effect.key().kind() == DEGRADED
                       || effect.key().kind() == AlarmKind.SHED_RATE));
       case QUORUM_MARGIN_ZERO -> !severalMissing && canExplainMissingMembers(cause.key());
@@ -184,36 +171,14 @@ final class AlarmCauses {
 
       case STORE_NEARLY_FULL -> kind == AlarmKind.STORE_FULL;
       case LINK_DEGRADED -> kind == QUORUM_LOST || isCutTogether(cause, effect);
-      case SAFETY_BROKEN,
-          QUORUM_LOST,
-          REPLICA_DIFFERS,
-          CANNOT_TELL,
-          DISK_FULL,
-          SLOW_DISK,
-          STORE_FULL,
-          NO_SPACE,
-          STORE_CORRUPT,
-          NO_CREDENTIALS,
-          STORE_ALARM,
-          CERTIFICATE_REFUSED,
-          CERTIFICATE_EXPIRING,
-          QUARANTINED,
-          LEADER_FLAPPING,
-          POLICY_FAULTED,
-          REPAIR_FAILED,
-          SCRUB_OVERDUE ->
-          false;
+      default -> false;
     };
   }
 
   /** Whether a failure that clients notice happened just before. */
   private static boolean isRecentDisruption(Span cause, Span effect) {
     AlarmKey key = cause.key();
-    return (key.kind() == NODE_DOWN
-            || key.kind() == DISK_FULL
-            || key.kind() == AlarmKind.SLOW_DISK
-            || key.kind() == AlarmKind.CERTIFICATE_REFUSED
-            || isPartition(key))
+    return (key.kind().has(AlarmTrait.DISRUPTS) || isPartition(key))
         && effect.raisedMicros() <= cause.raisedMicros() + AT_ONCE_MICROS;
   }
 

@@ -2,7 +2,6 @@ package io.lifeboat.console.application.state.alarm;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.model.CertificateInfo;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.Quorum;
@@ -165,18 +164,7 @@ record AlarmConditionMonitor(
     }
     after.damage().addSignalsTo(collector);
     after.degradation().addSignalsTo(collector);
-    after.storage().addSignalsTo(collector);
-    collector.addClusterCondition(
-        AlarmKind.CERTIFICATE_REFUSED, !after.certificates().refused().isEmpty());
-    NetworkGroups.commonNode(after.certificates().refused())
-        .ifPresent(
-            node ->
-                collector.setTitle(
-                    AlarmKey.cluster(AlarmKind.CERTIFICATE_REFUSED),
-                    Text.of(AlarmMsg.CERTIFICATE_REFUSED_AT, node)));
-    for (CertificateInfo certificate : after.certificates().all()) {
-      collector.addClusterCondition(AlarmKind.CERTIFICATE_EXPIRING, certificate.needsRenewal());
-    }
+    after.conditions().forEach(collector::add);
     after.broken().forEach(collector::addViolation);
     Map<AlarmKey, Signal> next = reuseIfEqual(collector.signals());
     return new AlarmConditionMonitor(

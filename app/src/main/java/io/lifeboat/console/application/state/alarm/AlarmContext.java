@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.state.alarm;
 
-import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
@@ -26,8 +25,7 @@ public record AlarmContext(
     List<ViolatedProperty> broken,
     DamageConditions damage,
     DegradationConditions degradation,
-    StorageConditions storage,
-    Fact.Certificates certificates,
+    List<Condition> conditions,
     boolean symptomsOnly) {
 
   /** The phases of a run. */
@@ -92,5 +90,6 @@ public record AlarmContext(
     replicas = List.copyOf(replicas);
     cut = Set.copyOf(cut);
     broken = List.copyOf(broken);
+    conditions = List.copyOf(conditions);
   }
 }

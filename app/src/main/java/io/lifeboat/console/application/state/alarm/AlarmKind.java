@@ -1,15 +1,37 @@
 package io.lifeboat.console.application.state.alarm;
 
+import static io.lifeboat.console.application.state.alarm.AlarmDisplay.DEGRADATION;
+import static io.lifeboat.console.application.state.alarm.AlarmDisplay.DETECTION;
+import static io.lifeboat.console.application.state.alarm.AlarmDisplay.LINKS;
+import static io.lifeboat.console.application.state.alarm.AlarmDisplay.LOAD;
+import static io.lifeboat.console.application.state.alarm.AlarmDisplay.LOGS;
+import static io.lifeboat.console.application.state.alarm.AlarmDisplay.NODE;
+import static io.lifeboat.console.application.state.alarm.AlarmDisplay.OVERVIEW;
+import static io.lifeboat.console.application.state.alarm.AlarmDisplay.SECURITY;
+import static io.lifeboat.console.application.state.alarm.AlarmDisplay.TIMELINE;
+import static io.lifeboat.console.application.state.alarm.AlarmPriority.CRITICAL;
+import static io.lifeboat.console.application.state.alarm.AlarmPriority.HIGH;
+import static io.lifeboat.console.application.state.alarm.AlarmPriority.LOW;
+import static io.lifeboat.console.application.state.alarm.AlarmPriority.MEDIUM;
+import static io.lifeboat.console.application.state.alarm.AlarmTrait.ABOUT_CLIENTS;
+import static io.lifeboat.console.application.state.alarm.AlarmTrait.DAMAGE;
+import static io.lifeboat.console.application.state.alarm.AlarmTrait.DETAILED_TITLE;
+import static io.lifeboat.console.application.state.alarm.AlarmTrait.DISRUPTS;
+import static io.lifeboat.console.application.state.alarm.AlarmTrait.PER_NODE;
+import static io.lifeboat.console.application.state.alarm.AlarmTrait.REFUSES_WRITES;
+import static io.lifeboat.console.application.state.alarm.AlarmTrait.SYMPTOM;
+
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
+import java.util.Set;
 
 /**
  * The catalogue of alarms. Each constant names its priority, the most helpful display, its delays
- * and its texts: title, condition, cause, consequence and guidance. A condition must hold for the
- * <em>on-delay</em> before the alarm is raised, and be gone for the <em>off-delay</em> before it
- * counts as cleared.
+ * and its traits. Its texts are found by name: title, condition, cause, consequence and guidance. A
+ * condition must hold for the <em>on-delay</em> before the alarm is raised, and be gone for the
+ * <em>off-delay</em> before it counts as cleared.
  *
  * <p>Delays that depend on Raft's election timeout are given in multiples of it. The engine lets a
  * follower wait between one and two election timeouts, at random, before it asks for votes, so even
@@ -17,42 +39,42 @@ import io.lifeboat.console.application.text.Text;
  * to 670 ms at 500 ms). An election should not raise an alarm, so the delay is two timeouts.
  */
 public enum AlarmKind {
-  SAFETY_BROKEN(AlarmPriority.CRITICAL, AlarmDisplay.LOGS, 0, 0, 0),
-  QUORUM_LOST(AlarmPriority.CRITICAL, AlarmDisplay.OVERVIEW, 500, 0, 1_000),
-  NO_LEADER(AlarmPriority.CRITICAL, AlarmDisplay.TIMELINE, 0, 2, 1_000),
-  SERVICE_UNAVAILABLE(AlarmPriority.CRITICAL, AlarmDisplay.LOAD, 0, 2, 1_000),
-  REPLICA_DIFFERS(AlarmPriority.CRITICAL, AlarmDisplay.DETECTION, 0, 0, 0),
-  CANNOT_TELL(AlarmPriority.CRITICAL, AlarmDisplay.DETECTION, 0, 0, 0),
-  STORE_CORRUPT(AlarmPriority.CRITICAL, AlarmDisplay.DETECTION, 0, 0, 1_000),
-  EMERGENCY(AlarmPriority.CRITICAL, AlarmDisplay.DEGRADATION, 5_000, 0, 1_000),
-  REQUESTS_FAILING(AlarmPriority.HIGH, AlarmDisplay.DEGRADATION, 2_500, 3, 2_000),
-  QUORUM_MARGIN_ZERO(AlarmPriority.HIGH, AlarmDisplay.OVERVIEW, 1_000, 0, 1_000),
-  STALE_LEADER(AlarmPriority.HIGH, AlarmDisplay.NODE, 1_000, 0, 500),
-  REPLICA_NOT_APPLYING(AlarmPriority.HIGH, AlarmDisplay.LOGS, 4_000, 0, 1_000),
-  DISK_FULL(AlarmPriority.HIGH, AlarmDisplay.LOGS, 0, 0, 1_000),
-  STORE_FULL(AlarmPriority.HIGH, AlarmDisplay.DETECTION, 0, 0, 2_000),
-  NO_SPACE(AlarmPriority.HIGH, AlarmDisplay.LOGS, 0, 0, 1_000),
-  NO_CREDENTIALS(AlarmPriority.HIGH, AlarmDisplay.OVERVIEW, 0, 0, 1_000),
-  STORE_ALARM(AlarmPriority.HIGH, AlarmDisplay.OVERVIEW, 0, 0, 1_000),
-  SLOW_DISK(AlarmPriority.HIGH, AlarmDisplay.LOGS, 0, 0, 1_000),
-  CERTIFICATE_REFUSED(AlarmPriority.HIGH, AlarmDisplay.SECURITY, 0, 0, 1_000),
+  SAFETY_BROKEN(CRITICAL, LOGS, 0, 0, 0, SYMPTOM),
+  QUORUM_LOST(CRITICAL, OVERVIEW, 500, 0, 1_000, SYMPTOM),
+  NO_LEADER(CRITICAL, TIMELINE, 0, 2, 1_000, SYMPTOM),
+  SERVICE_UNAVAILABLE(CRITICAL, LOAD, 0, 2, 1_000, ABOUT_CLIENTS),
+  REPLICA_DIFFERS(CRITICAL, DETECTION, 0, 0, 0, PER_NODE, DAMAGE),
+  CANNOT_TELL(CRITICAL, DETECTION, 0, 0, 0, DAMAGE),
+  STORE_CORRUPT(CRITICAL, DETECTION, 0, 0, 1_000, DETAILED_TITLE, REFUSES_WRITES),
+  EMERGENCY(CRITICAL, DEGRADATION, 5_000, 0, 1_000, SYMPTOM),
+  REQUESTS_FAILING(HIGH, DEGRADATION, 2_500, 3, 2_000, DETAILED_TITLE, ABOUT_CLIENTS),
+  QUORUM_MARGIN_ZERO(HIGH, OVERVIEW, 1_000, 0, 1_000, SYMPTOM),
+  STALE_LEADER(HIGH, NODE, 1_000, 0, 500, PER_NODE),
+  REPLICA_NOT_APPLYING(HIGH, LOGS, 4_000, 0, 1_000, PER_NODE),
+  DISK_FULL(HIGH, LOGS, 0, 0, 1_000, DISRUPTS),
+  STORE_FULL(HIGH, DETECTION, 0, 0, 2_000, REFUSES_WRITES),
+  NO_SPACE(HIGH, LOGS, 0, 0, 1_000, REFUSES_WRITES),
+  NO_CREDENTIALS(HIGH, OVERVIEW, 0, 0, 1_000, REFUSES_WRITES),
+  STORE_ALARM(HIGH, OVERVIEW, 0, 0, 1_000, DETAILED_TITLE),
+  SLOW_DISK(HIGH, LOGS, 0, 0, 1_000, PER_NODE, DISRUPTS),
+  CERTIFICATE_REFUSED(HIGH, SECURITY, 0, 0, 1_000, DETAILED_TITLE, DISRUPTS),
 
-  CORRUPTION_FOUND(AlarmPriority.HIGH, AlarmDisplay.DETECTION, 0, 0, 0),
-  QUARANTINED(AlarmPriority.HIGH, AlarmDisplay.DETECTION, 0, 0, 0),
-  LEADER_FLAPPING(AlarmPriority.MEDIUM, AlarmDisplay.TIMELINE, 0, 0, 0),
-  REPLICA_LAGGING(AlarmPriority.MEDIUM, AlarmDisplay.LOGS, 2_000, 0, 1_000),
-  STORE_NEARLY_FULL(AlarmPriority.MEDIUM, AlarmDisplay.DETECTION, 0, 0, 1_000),
-  CERTIFICATE_EXPIRING(AlarmPriority.MEDIUM, AlarmDisplay.SECURITY, 0, 0, 1_000),
+  CORRUPTION_FOUND(HIGH, DETECTION, 0, 0, 0, PER_NODE, DETAILED_TITLE, DAMAGE),
+  QUARANTINED(HIGH, DETECTION, 0, 0, 0, PER_NODE, DETAILED_TITLE, DAMAGE),
+  LEADER_FLAPPING(MEDIUM, TIMELINE, 0, 0, 0, SYMPTOM),
+  REPLICA_LAGGING(MEDIUM, LOGS, 2_000, 0, 1_000, PER_NODE, SYMPTOM),
+  STORE_NEARLY_FULL(MEDIUM, DETECTION, 0, 0, 1_000),
+  CERTIFICATE_EXPIRING(MEDIUM, SECURITY, 0, 0, 1_000),
 
-  SHED_RATE(AlarmPriority.MEDIUM, AlarmDisplay.DEGRADATION, 0, 0, 2_000),
-  BREAKER_OPEN(AlarmPriority.MEDIUM, AlarmDisplay.DEGRADATION, 0, 0, 2_000),
-  POLICY_FAULTED(AlarmPriority.MEDIUM, AlarmDisplay.DEGRADATION, 0, 0, 1_000),
-  REPAIR_FAILED(AlarmPriority.MEDIUM, AlarmDisplay.DETECTION, 0, 0, 0),
-  DEGRADED(AlarmPriority.LOW, AlarmDisplay.DEGRADATION, 5_000, 0, 1_000),
-  NODE_DOWN(AlarmPriority.LOW, AlarmDisplay.OVERVIEW, 1_000, 0, 0),
-  FORCE_EXPIRING(AlarmPriority.LOW, AlarmDisplay.DEGRADATION, 0, 0, 0),
-  LINK_DEGRADED(AlarmPriority.LOW, AlarmDisplay.LINKS, 1_000, 0, 2_000),
-  SCRUB_OVERDUE(AlarmPriority.LOW, AlarmDisplay.DETECTION, 0, 0, 0);
+  SHED_RATE(MEDIUM, DEGRADATION, 0, 0, 2_000, ABOUT_CLIENTS),
+  BREAKER_OPEN(MEDIUM, DEGRADATION, 0, 0, 2_000, SYMPTOM),
+  POLICY_FAULTED(MEDIUM, DEGRADATION, 0, 0, 1_000),
+  REPAIR_FAILED(MEDIUM, DETECTION, 0, 0, 0, PER_NODE, SYMPTOM),
+  DEGRADED(LOW, DEGRADATION, 5_000, 0, 1_000, ABOUT_CLIENTS),
+  NODE_DOWN(LOW, OVERVIEW, 1_000, 0, 0, PER_NODE, DETAILED_TITLE, DISRUPTS),
+  FORCE_EXPIRING(LOW, DEGRADATION, 0, 0, 0, SYMPTOM),
+  LINK_DEGRADED(LOW, LINKS, 1_000, 0, 2_000, DETAILED_TITLE),
+  SCRUB_OVERDUE(LOW, DETECTION, 0, 0, 0, PER_NODE);
 
   private static final long MICROS_PER_MS = 1_000;
   private static final KeysByName<AlarmKind> TITLES =
@@ -72,18 +94,23 @@ public enum AlarmKind {
   private final int onDelayElectionTimeouts;
   private final long offDelayMs;
 
+  @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable set
+  private final Set<AlarmTrait> traits;
+
   /** The on-delay is {@code onDelayMs} plus this many election timeouts. */
   AlarmKind(
       AlarmPriority priority,
       AlarmDisplay display,
       long onDelayMs,
       int onDelayElectionTimeouts,
-      long offDelayMs) {
+      long offDelayMs,
+      AlarmTrait... traits) {
     this.priority = priority;
     this.display = display;
     this.onDelayMs = onDelayMs;
     this.onDelayElectionTimeouts = onDelayElectionTimeouts;
     this.offDelayMs = offDelayMs;
+    this.traits = Set.of(traits);
   }
 
   public static AlarmKind of(StoreAlarmKind kind) {
@@ -140,40 +167,21 @@ public enum AlarmKind {
 
   /** Whether the details of such an alarm are a more exact title. */
   public boolean hasDetailsInTitle() {
-    return this == NODE_DOWN
-        || this == REQUESTS_FAILING
-        || this == LINK_DEGRADED
-        || this == CERTIFICATE_REFUSED
-        || this == STORE_CORRUPT
-        || this == STORE_ALARM
-        || this == QUARANTINED
-        || this == CORRUPTION_FOUND;
+    return has(DETAILED_TITLE);
   }
 
   /** Whether it says what clients get, and not why. */
   public boolean isAboutClients() {
-    return this == SERVICE_UNAVAILABLE
-        || this == REQUESTS_FAILING
-        || this == SHED_RATE
-        || this == DEGRADED;
+    return has(ABOUT_CLIENTS);
   }
 
   /** Whether it leaves the cause of a fault open. A trainee on call gets only these alarms. */
   public boolean isSymptom() {
-    return switch (this) {
-      case SAFETY_BROKEN,
-          QUORUM_LOST,
-          NO_LEADER,
-          EMERGENCY,
-          QUORUM_MARGIN_ZERO,
-          LEADER_FLAPPING,
-          REPLICA_LAGGING,
-          BREAKER_OPEN,
-          REPAIR_FAILED,
-          FORCE_EXPIRING ->
-          true;
-      default -> isAboutClients();
-    };
+    return has(SYMPTOM) || isAboutClients();
+  }
+
+  boolean has(AlarmTrait trait) {
+    return traits.contains(trait);
   }
 
   /** The condition for the alarm. */

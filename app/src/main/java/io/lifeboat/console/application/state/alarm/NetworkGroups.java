@@ -14,7 +14,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Groups degraded links, so that a partition of five nodes is one alarm, not six. */
 final class NetworkGroups {
@@ -84,18 +83,6 @@ final class NetworkGroups {
                 others.stream()
                     .filter(b -> !some.contains(b))
                     .allMatch(b -> cut.contains(new Link(a, b)) || cut.contains(new Link(b, a))));
-  }
-
-  /** The one node that all these links have in common. */
-  static Optional<NodeId> commonNode(List<Link> links) {
-    List<NodeId> common =
-        links.stream()
-            .limit(1)
-            .flatMap(link -> Stream.of(link.from(), link.to()))
-            .filter(
-                node -> links.stream().allMatch(l -> l.from().equals(node) || l.to().equals(node)))
-            .toList();
-    return common.size() == 1 ? Optional.of(common.getFirst()) : Optional.empty();
   }
 
   /**

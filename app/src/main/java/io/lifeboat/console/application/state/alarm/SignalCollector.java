@@ -1,15 +1,12 @@
 package io.lifeboat.console.application.state.alarm;
 
-import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.alarm.AlarmContext.ViolatedProperty;
 import io.lifeboat.console.application.text.Text;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,29 +125,16 @@ final class SignalCollector {
     put(key, startMicros(key), Signal.NO_END, property.evidence());
   }
 
-  /** Adds one condition for each kind, with all its subjects in the title. */
-  void addStoreAlarms(List<Fact.StoreAlarm> alarms) {
-    for (Fact.StoreAlarm alarm : alarms) {
-      AlarmKind kind = AlarmKind.of(alarm.type());
-      addClusterCondition(kind, true);
-      String subjects =
-          alarms.stream()
-              .filter(each -> each.type() == alarm.type() && !each.subject().isEmpty())
-              .map(Fact.StoreAlarm::subject)
-              .collect(Collectors.joining(", "));
-      if (!subjects.isEmpty()) {
-        AlarmMsg title =
-            kind == AlarmKind.STORE_CORRUPT
-                ? AlarmMsg.STORE_CORRUPT_FOR
-                : AlarmMsg.STORE_ALARM_QUOTED;
-        setTitle(AlarmKey.cluster(kind), Text.of(title, subjects));
-      }
+  void add(Condition condition) {
+    AlarmKey key = condition.key();
+    if (key.subject() instanceof AlarmSubject.Cluster) {
+      addClusterCondition(key.kind(), true);
+    } else {
+      put(key, startMicros(key), Signal.NO_END, null);
     }
-  }
-
-  void addDiskFull(AlarmSubject.Disk full) {
-    AlarmKey key = new AlarmKey(AlarmKind.DISK_FULL, full);
-    put(key, startMicros(key), Signal.NO_END, null);
+    if (condition.title() != null) {
+      setTitle(key, condition.title());
+    }
   }
 
   private static AlarmKey key(AlarmKind kind, NodeId node) {

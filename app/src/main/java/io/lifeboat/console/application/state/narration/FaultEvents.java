@@ -2,7 +2,9 @@ package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
@@ -180,28 +182,18 @@ final class FaultEvents {
     return context.record().cause();
   }
 
-  /**
-   * The description of the fault. For faults on links, messages and load, the command contains more
-   * details.
-   */
+  /** The name of a fault, or the words of its command where they say more, such as a delay. */
   private static Text name(Fact.FaultChanged f, @Nullable Command command) {
-    Text plain = FaultKindNames.noun(f.fault(), f.targets());
-    return switch (f.fault()) {
-      case PARTITION,
-          BRIDGE,
-          LINKS,
-          HOLD,
-          MESSAGE,
-          FLAP_LEADER,
-          LOAD_BURST,
-          OVERLOAD,
-          SLOW_CLIENT,
-          HOT_KEY,
-          SLOW_DISK,
-          FILES ->
-          command == null ? plain : CommandText.of(command).request();
-      default -> plain;
-    };
+    boolean hasDetails =
+        switch (f.fault()) {
+          case PARTITION, BRIDGE, HOLD, MESSAGE -> true;
+          default ->
+              command instanceof NemesisCommand.Inject
+                  && !CommandKind.of(command).description().parameters().isEmpty();
+        };
+    return command != null && hasDetails
+        ? CommandText.of(command).request()
+        : FaultKindNames.noun(f.fault(), f.targets());
   }
 
   private static Text describeExpiry(@Nullable Long remainingMs) {

@@ -48,10 +48,10 @@ public record NarrationHistory(EventLog log, NodeMap<FactRecord> heard, OpenGrou
   /**
    * The position of a group, counted from the start of the run.
    *
-   * @param occurrence its position in the event log
+   * @param eventNumber its position in the event log
    * @param reported its position in this history
    */
-  record GroupPosition(FactGroup group, long occurrence, long reported) {}
+  record GroupPosition(FactGroup group, long eventNumber, long reported) {}
 
   /** Returns a copy without open groups, so that each fact is reported separately. */
   public NarrationHistory withoutGroups() {
@@ -59,11 +59,11 @@ public record NarrationHistory(EventLog log, NodeMap<FactRecord> heard, OpenGrou
   }
 
   /** The group with this key, unless it is too old or has left the event log. */
-  @Nullable FactGroup findOpenGroup(FactGroup.Key key, long atMicros, long occurrencesDropped) {
+  @Nullable FactGroup findOpenGroup(FactGroup.Key key, long atMicros, long eventsDropped) {
     GroupPosition place = groups.get(key);
     return place != null
             && place.group().isOpenAt(atMicros)
-            && place.occurrence() >= occurrencesDropped
+            && place.eventNumber() >= eventsDropped
             && place.reported() >= log.firstPosition()
         ? place.group()
         : null;
@@ -97,11 +97,11 @@ public record NarrationHistory(EventLog log, NodeMap<FactRecord> heard, OpenGrou
   }
 
   /** Both lists after another event. */
-  public record NarrationState(NarrationHistory history, Chronicle<ClusterEvent> occurrences) {
+  public record NarrationState(NarrationHistory history, Chronicle<ClusterEvent> events) {
 
     /** Adds an event that follows from several facts. It never becomes the cause of another one. */
     NarrationState plusDerivedEvent(FactRecord record, EventText event) {
-      return new NarrationState(history, appendEvent(record, event).occurrences());
+      return new NarrationState(history, appendEvent(record, event).events());
     }
 
     NarrationState plus(FactRecord record, EventText event) {
@@ -131,7 +131,7 @@ public record NarrationHistory(EventLog log, NodeMap<FactRecord> heard, OpenGrou
               event.nodes(),
               record.cause(),
               event.evidence());
-      Chronicle<ClusterEvent> list = occurrences.plus(one);
+      Chronicle<ClusterEvent> list = events.plus(one);
       EventLog log = history.log.plus(record, event.title(), linksOf(event));
       FactGroup group = event.group();
       if (group == null) {
@@ -148,8 +148,8 @@ public record NarrationHistory(EventLog log, NodeMap<FactRecord> heard, OpenGrou
 
     private NarrationState extendGroup(
         FactRecord record, EventText event, FactGroup group, GroupPosition place) {
-      int index = Math.toIntExact(place.occurrence() - occurrences.droppedCount());
-      ClusterEvent first = occurrences.get(index);
+      int index = Math.toIntExact(place.eventNumber() - events.droppedCount());
+      ClusterEvent first = events.get(index);
       ClusterEvent grown =
           new ClusterEvent(
               first.sequence(),
@@ -166,10 +166,10 @@ public record NarrationHistory(EventLog log, NodeMap<FactRecord> heard, OpenGrou
                   ? first.evidence()
                   : event.evidence());
       EventLog log = history.log.with(place.reported(), event.title(), linksOf(event));
-      GroupPosition next = new GroupPosition(group, place.occurrence(), place.reported());
+      GroupPosition next = new GroupPosition(group, place.eventNumber(), place.reported());
       return new NarrationState(
           new NarrationHistory(log, history.heard, history.groups.with(next)),
-          occurrences.with(index, grown));
+          events.with(index, grown));
     }
 
     private static Set<Link> linksOf(EventText event) {

@@ -3,7 +3,6 @@ package io.lifeboat.console.application.state.narration;
 import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.narration.NarrationHistory.NarrationState;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -39,31 +38,31 @@ public final class Narrator {
 
   private static ClusterEvent toStandaloneEvent(
       NarrationHistory narration, FactRecord record, EventText event) {
-    NarrationState chapter = new NarrationState(narration, Chronicle.ofCapacity(1));
-    return chapter.plus(record, event).occurrences().getLast();
+    NarrationState state = new NarrationState(narration, Chronicle.ofCapacity(1));
+    return state.plus(record, event).events().getLast();
   }
 
   /**
    * A reported event.
    *
-   * @param calledOut whether it follows from several facts rather than from a single one
+   * @param isDerived whether it follows from several facts rather than from a single one
    */
-  public record NarratedEvent(ClusterEvent event, boolean calledOut) {}
+  public record NarratedEvent(ClusterEvent event, boolean isDerived) {}
 
   /** The history and the event log after another fact. */
-  public static NarrationState next(NarrationContext context, Chronicle<ClusterEvent> occurrences) {
+  public static NarrationState next(NarrationContext context, Chronicle<ClusterEvent> events) {
     FactRecord record = context.record();
-    NarrationState chapter = new NarrationState(context.history(), occurrences);
+    NarrationState state = new NarrationState(context.history(), events);
     EventText own = event(context, record.fact());
     if (own != null && !DegradationEvents.isPartOfStartup(context)) {
-      chapter = chapter.plus(record, DeploymentEvents.withClockAccuracy(context, own));
+      state = state.plus(record, DeploymentEvents.withClockAccuracy(context, own));
     }
     for (EventText event : DerivedEvents.of(context)) {
-      chapter = chapter.plusDerivedEvent(record, event);
+      state = state.plusDerivedEvent(record, event);
     }
     return record.fact() instanceof Fact.LeaderHeard f
-        ? new NarrationState(chapter.history().withLeaderContact(record, f), chapter.occurrences())
-        : chapter;
+        ? new NarrationState(state.history().withLeaderContact(record, f), state.events())
+        : state;
   }
 
   private static @Nullable EventText event(NarrationContext context, Fact fact) {
@@ -118,12 +117,11 @@ public final class Narrator {
       case Fact.LinkDisturbed f -> LinkEvents.disturbed(context, f);
       case Fact.MessageActedOn f -> MessageEvents.actedOn(context, f);
       case Fact.DiskLatency f -> DeploymentEvents.describeDiskLatency(f);
-      case Fact.SpaceAlarm _,
-          Fact.StoreAlarm _,
-          Fact.KeysDeleted _,
-          Fact.KeysOverwritten _,
-          Fact.HistoryRestarted _ ->
-          EngineAdapters.of(context.after()).describe(fact);
+      case Fact.SpaceAlarm f -> EtcdEvents.spaceAlarm(f);
+      case Fact.StoreAlarm f -> EtcdEvents.storeAlarm(f);
+      case Fact.KeysDeleted f -> EtcdEvents.keysDeleted(f);
+      case Fact.KeysOverwritten f -> EtcdEvents.keysOverwritten(f);
+      case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
       case Fact.HistoryResumed f -> DetectionEvents.historyResumed(f);
       case Fact.DiskSpace f -> ProcessEvents.diskSpaceChanged(context, f);
       case Fact.VoteRefused f -> VoteEvents.describeGuardRejection(context, f);

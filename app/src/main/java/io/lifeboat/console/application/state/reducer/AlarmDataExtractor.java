@@ -13,7 +13,6 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.state.NodeScans;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -27,12 +26,10 @@ import io.lifeboat.console.application.state.alarm.AlarmContext.Voters;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
 import io.lifeboat.console.application.state.alarm.AlarmState;
-import io.lifeboat.console.application.state.alarm.AlarmSubject;
 import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.alarm.DamageConditions;
 import io.lifeboat.console.application.state.alarm.ShelvingPeriod;
-import io.lifeboat.console.application.state.alarm.StorageConditions;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.KeysByName;
@@ -41,7 +38,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the data for alarms from the state, and adds alarm transitions to the event log. */
@@ -77,8 +73,7 @@ final class AlarmDataExtractor {
         violatedProperties(state.safety()),
         damage(state),
         DegradationAlarms.extract(state.degradation()),
-        storage(state),
-        state.run().deployment().certificates(),
+        StateConditions.of(state),
         state.ledger().symptomsOnly());
   }
 
@@ -143,23 +138,6 @@ final class AlarmDataExtractor {
       }
     }
     return scanned;
-  }
-
-  private static StorageConditions storage(ConsoleState state) {
-    DeploymentState deployment = state.run().deployment();
-    return new StorageConditions(
-        fullDisks(state),
-        deployment.slowDisks(),
-        state.quota().isNearlyFull(),
-        state.quota().isFull(),
-        deployment.external().isOutOfSpace(),
-        deployment.external().alarms());
-  }
-
-  private static Set<AlarmSubject.Disk> fullDisks(ConsoleState state) {
-    return state.fullDisks().stream()
-        .map(full -> new AlarmSubject.Disk(full.node(), full.disk()))
-        .collect(Collectors.toSet());
   }
 
   private static boolean hasRepairFailed(DetectionState.@Nullable RepairState repair) {

@@ -30,7 +30,7 @@ final class AlarmsAndEvents {
     core = start;
     engine = start.memory().alarms();
     narration = start.memory().narration();
-    events = start.state().record().occurrences();
+    events = start.state().record().events();
   }
 
   /** The complete state; the first one if nothing has changed. */
@@ -75,8 +75,8 @@ final class AlarmsAndEvents {
   void add(FactRecord record, ConsoleReducer after) {
     ConsoleState before = core.state();
     jumpTo(record.atMicros());
-    Chronicle<ClusterEvent> known = before.record().occurrences();
-    Chronicle<ClusterEvent> all = after.state().record().occurrences();
+    Chronicle<ClusterEvent> known = before.record().events();
+    Chronicle<ClusterEvent> all = after.state().record().events();
     for (ClusterEvent event : all == known ? List.<ClusterEvent>of() : all.since(known)) {
       events = events.plus(event);
     }
@@ -86,12 +86,12 @@ final class AlarmsAndEvents {
   }
 
   private void narrate(FactRecord record, ConsoleState before) {
-    NarrationState chapter =
+    NarrationState narrated =
         Narrator.next(
             new NarrationContext(record, before, core.state(), narration, events.droppedCount()),
             events);
-    narration = chapter.history();
-    events = chapter.occurrences();
+    narration = narrated.history();
+    events = narrated.events();
   }
 
   private void updateAlarms(FactRecord record, ConsoleState before) {

@@ -23,7 +23,7 @@ record DerivedState(StateBuilder builder) {
     builder.cluster = builder.cluster.withUnreachable(builder.reachability.unreachable());
     Topology topology = builder.cluster.topology();
     builder.cluster.nodes().keySet().forEach(node -> updateNode(node, topology));
-    updateService();
+    builder.service = ServiceJudge.ofNodes(builder);
     updateTimeline();
   }
 
@@ -47,25 +47,14 @@ record DerivedState(StateBuilder builder) {
             isSilent(id));
   }
 
-  private void updateService() {
-    builder.service =
-        LeaderResolver.service(
-            builder.nodes.views(),
-            builder.cluster,
-            builder.run.phase() == Phase.RUNNING && !builder.run.unserved(),
-            builder.run.deployment().external().refusesWrites(),
-            !builder.ledger.hidden() || builder.reachability.isComplete(),
-            isIdle() ? null : builder.downSinceMicros);
-  }
-
   private void updateTimeline() {
     builder.timeline =
         builder.run.phase() == Phase.STOPPED
             ? TimelineReducer.onRunEnded(builder.timeline, builder.at)
             : TimelineReducer.updateLanes(
                 builder.timeline,
-                LeaderResolver.moments(builder.nodes.views()),
-                LeaderResolver.leadership(builder.service, builder.cluster.elected()),
+                TimelineLanes.moments(builder.nodes.views()),
+                TimelineLanes.leadership(builder.service, builder.cluster.elected()),
                 builder.at,
                 builder.sequence);
   }
@@ -98,11 +87,6 @@ record DerivedState(StateBuilder builder) {
   private boolean isSilent(NodeId node) {
     return builder.reachability.isSilent(node, builder.run.electionTimeoutMs())
         || builder.cluster.links().isUnresponsive(node);
-  }
-
-  /** Without requests, nothing could end an outage, so the nodes alone decide the status. */
-  private boolean isIdle() {
-    return !builder.workload.enabled() && builder.client.inFlight() == 0;
   }
 
   void updateDigestMatches() {

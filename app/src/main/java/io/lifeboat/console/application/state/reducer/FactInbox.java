@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FactInbox {
   private final int levelsBound;
-  private final int occurrencesBound;
+  private final int eventsBound;
 
   private List<FactRecord> queue = new ArrayList<>();
   private Map<Subject, FactRecord> coalesced = new HashMap<>();
@@ -29,11 +29,11 @@ final class FactInbox {
    * Creates an empty inbox.
    *
    * @param levelsBound the queue length at which levels are combined
-   * @param occurrencesBound the queue length at which events are dropped
+   * @param eventsBound the queue length at which events are dropped
    */
-  FactInbox(int levelsBound, int occurrencesBound) {
+  FactInbox(int levelsBound, int eventsBound) {
     this.levelsBound = levelsBound;
-    this.occurrencesBound = occurrencesBound;
+    this.eventsBound = eventsBound;
   }
 
   /** Facts in the order of their sequence, and the number of missing ones before them. */
@@ -50,7 +50,7 @@ final class FactInbox {
       queue.add(record);
     } else if (record.fact() instanceof Fact.Level level) {
       coalesced.merge(new Subject(level.getClass(), subjectName(level)), record, FactInbox::merge);
-    } else if (queue.size() < occurrencesBound) {
+    } else if (queue.size() < eventsBound) {
       queue.add(record);
     } else {
       dropped++;

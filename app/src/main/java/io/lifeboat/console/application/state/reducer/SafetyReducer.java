@@ -43,12 +43,12 @@ final class SafetyReducer {
   /** The newly violated properties, each as an event. */
   static List<ClusterEvent> violationEvents(
       SafetyState before, SafetyState after, long at, long sequence) {
-    List<ClusterEvent> occurrences = new ArrayList<>();
+    List<ClusterEvent> events = new ArrayList<>();
     for (PropertyResult result : after.judgements()) {
       boolean news =
           result.verdict() == Verdict.BROKEN && before.verdict(result.property()) != Verdict.BROKEN;
       if (news) {
-        occurrences.add(
+        events.add(
             new ClusterEvent(
                 sequence,
                 at,
@@ -64,7 +64,7 @@ final class SafetyReducer {
                 null));
       }
     }
-    return occurrences;
+    return events;
   }
 
   private static PropertyResult judgement(SafetyFinding finding) {

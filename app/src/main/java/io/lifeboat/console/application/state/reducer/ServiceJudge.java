@@ -1,16 +1,69 @@
 package io.lifeboat.console.application.state.reducer;
 
+import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.BreakerView;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.ElectionWinner;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ConsoleState.Phase;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Decides whether a service that is not down is up or degraded. */
+/** Decides whether the service is up, degraded or down. */
 public final class ServiceJudge {
   private ServiceJudge() {}
 
+  /** Whether the nodes can serve. A service that is not down counts as up, until {@link #judge}. */
+  static ServiceState ofNodes(StateBuilder state) {
+    ClusterState cluster = state.cluster;
+    Topology topology = cluster.topology();
+    ElectionWinner elected = cluster.elected();
+    NodeId leader = cluster.leader();
+    boolean ready = leader != null && cluster.isReady(leader);
+    int voters = topology.voters().size();
+    int available = voters == 0 ? 0 : topology.availableCount(leader);
+    int quorum = voters == 0 ? 0 : topology.quorum();
+    int margin = available - quorum;
+    // Only an acknowledgement ends an outage. A store that refuses gives none, nor do idle clients.
+    boolean refuses = ready && state.run.deployment().external().refusesWrites();
+    boolean isIdle = !state.workload.enabled() && state.client.inFlight() == 0;
+    Long downSinceMicros = refuses || isIdle ? null : state.downSinceMicros;
+    boolean isDown = downSinceMicros != null || margin < 0 || !ready;
+    boolean isKnown = state.run.phase() == Phase.RUNNING && !state.run.unserved();
+    return new ServiceState(
+        !isKnown ? ServiceStatus.UNKNOWN : isDown ? ServiceStatus.DOWN : ServiceStatus.UP,
+        leader,
+        leader != null && elected != null
+            ? elected.term()
+            : highestTermOf(state.nodes.views(), topology, elected),
+        ready,
+        voters,
+        available,
+        quorum,
+        margin,
+        !state.ledger.hidden() || state.reachability.isComplete() || margin < 0,
+        downSinceMicros);
+  }
+
+  /** Without a leader, the term of the members that could elect one. */
+  private static long highestTermOf(
+      List<ObservedNode> nodes, Topology topology, @Nullable ElectionWinner elected) {
+    Set<NodeId> group = topology.largestGroup(null);
+    long highest = elected == null ? 0 : elected.term();
+    for (ObservedNode node : nodes) {
+      highest = group.contains(node.node()) ? Math.max(highest, node.term()) : highest;
+    }
+    return highest;
+  }
+
+  /** Adds what clients get. */
   static ServiceState judge(ConsoleState state) {
     ServiceState service = state.service();
     return switch (service.status()) {

@@ -57,7 +57,7 @@ final class StateBuilder {
   SafetyState safety;
   DetectionState detection;
   DegradationState degradation;
-  Chronicle<ClusterEvent> occurrences;
+  Chronicle<ClusterEvent> events;
   List<Failover> failovers;
   Chronicle<LoggedCommand> commands;
 
@@ -94,7 +94,7 @@ final class StateBuilder {
     safety = state.safety();
     detection = state.detection();
     degradation = state.degradation();
-    occurrences = state.record().occurrences();
+    events = state.record().events();
     failovers = state.record().failovers();
     commands = state.record().commands();
     tracker = memory.failovers();
@@ -107,7 +107,7 @@ final class StateBuilder {
   }
 
   void addEvent(ClusterEvent event) {
-    occurrences = occurrences.plus(event);
+    events = events.plus(event);
   }
 
   void addMark(TimelineMark.Kind kind, @Nullable NodeId node) {
@@ -141,7 +141,7 @@ final class StateBuilder {
             detection,
             degradation,
             alarms.view(),
-            new RunHistory(occurrences, failovers, commands));
+            new RunHistory(events, failovers, commands));
     return new ConsoleReducer(
         state,
         new ReducerMemory(

@@ -24,9 +24,9 @@ record EventFilter(String words, Set<Category> categories, @Nullable NodeId node
     categories = Set.copyOf(categories);
   }
 
-  List<ClusterEvent> apply(List<ClusterEvent> occurrences, Function<ClusterEvent, String> title) {
+  List<ClusterEvent> apply(List<ClusterEvent> events, Function<ClusterEvent, String> title) {
     String[] wanted = words.toLowerCase(Locale.ROOT).strip().split("\\s+", -1);
-    return occurrences.stream().filter(o -> matches(o, wanted, title)).toList();
+    return events.stream().filter(o -> matches(o, wanted, title)).toList();
   }
 
   private boolean matches(

@@ -1,4 +1,4 @@
-/** What the pages Hosts, Security and etcd are built from. */
+/** What the pages about hosts, members and security are built from. */
 @NullMarked
 package io.lifeboat.console.ui.kit.deployment;
 

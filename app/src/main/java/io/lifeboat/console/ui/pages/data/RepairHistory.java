@@ -1,7 +1,9 @@
 package io.lifeboat.console.ui.pages.data;
 
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
@@ -87,13 +89,7 @@ final class RepairHistory extends VBox {
   }
 
   private static boolean isDamageTo(Command command, NodeId node) {
-    return switch (command) {
-      case NemesisCommand.DamageFiles c -> c.node().equals(node);
-      case NemesisCommand.ChangeState c -> c.node().equals(node);
-      case NemesisCommand.SlowDisk c -> c.node().equals(node);
-      case NemesisCommand.WipeDisk c -> c.node().equals(node);
-      case NemesisCommand.ApplyWrongly c -> c.node().equals(node);
-      default -> false;
-    };
+    return CommandKind.of(command).description().family() == Description.Family.DATA
+        && Arguments.of(command).node().equals(node);
   }
 }

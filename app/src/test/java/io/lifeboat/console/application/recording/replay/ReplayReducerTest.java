@@ -26,7 +26,7 @@ class ReplayReducerTest {
     Facts facts = Facts.healthy(3).digest(1, 9, "aa").heard(2, 1, 1).digest(2, 9, "bb");
     long violating = facts.records().getLast().sequence();
     ConsoleState last = fold(facts.heard(2, 1, 1).heard(3, 1, 1));
-    assertThat(last.record().occurrences())
+    assertThat(last.record().events())
         .filteredOn(event -> event.title().key() == SafetyMsg.BROKEN)
         .extracting(ClusterEvent::sequence)
         .containsExactly(violating);

@@ -2,12 +2,14 @@ package io.lifeboat.console.application.state.alarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.hunt.ObservedHealth;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -17,22 +19,11 @@ class AlarmCatalogueTest {
 
   private static List<AlarmSubject> subjects(AlarmKind kind) {
     return switch (kind) {
-      case CERTIFICATE_REFUSED, CERTIFICATE_EXPIRING -> List.of(new AlarmSubject.Cluster());
       case SAFETY_BROKEN ->
           List.of(new AlarmSubject.Property("election-safety", Text.of(AlarmMsg.STATE_NORMAL)));
       case FORCE_EXPIRING ->
           List.of(new AlarmSubject.Property("read-only", Text.of(AlarmMsg.STATE_NORMAL)));
-      case NODE_DOWN,
-          STALE_LEADER,
-          REPLICA_LAGGING,
-          REPLICA_NOT_APPLYING,
-          CORRUPTION_FOUND,
-          REPLICA_DIFFERS,
-          QUARANTINED,
-          SLOW_DISK,
-          REPAIR_FAILED,
-          SCRUB_OVERDUE ->
-          List.of(new AlarmSubject.Node(N3));
+
       case DISK_FULL -> List.of(new AlarmSubject.Disk(N3, "/data (sda1)"));
       case LINK_DEGRADED ->
           List.of(
@@ -40,25 +31,11 @@ class AlarmCatalogueTest {
               new AlarmSubject.Node(N3),
               new AlarmSubject.Group(List.of(N3, NodeId.of(1))),
               AlarmSubject.Link.between(N3, NodeId.of(1)));
-      case NO_LEADER,
-          QUORUM_LOST,
-          QUORUM_MARGIN_ZERO,
-          LEADER_FLAPPING,
-          SERVICE_UNAVAILABLE,
-          CANNOT_TELL,
-          STORE_NEARLY_FULL,
-          STORE_FULL,
-          NO_SPACE,
-          STORE_CORRUPT,
-          NO_CREDENTIALS,
-          STORE_ALARM,
-          EMERGENCY,
-          DEGRADED,
-          SHED_RATE,
-          REQUESTS_FAILING,
-          BREAKER_OPEN,
-          POLICY_FAULTED ->
-          List.of(new AlarmSubject.Cluster());
+      default ->
+          List.of(
+              kind.has(AlarmTrait.PER_NODE)
+                  ? new AlarmSubject.Node(N3)
+                  : new AlarmSubject.Cluster());
     };
   }
 
@@ -79,6 +56,13 @@ class AlarmCatalogueTest {
       assertThat(messages.format(kind.display().label())).isNotBlank();
       assertThat(messages.format(kind.priority().nameInReports())).isNotBlank();
     }
+  }
+
+  @Test
+  void huntKnowsWhenEachAlarmMayStay() {
+    assertThat(ObservedHealth.alarms())
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(AlarmKind.values()).map(AlarmKind::id).toList());
   }
 
   @ParameterizedTest

@@ -132,7 +132,7 @@ class NarrationHistoryTest {
   void startsNewGroupAfterEviction() {
     Facts facts = Facts.healthy(3);
     facts.silent(1, 2, MessageKind.CONFIGURE, 1);
-    for (int i = 0; i < RunHistory.OCCURRENCES; i++) {
+    for (int i = 0; i < RunHistory.EVENTS; i++) {
       facts.add(new Fact.TermAdvanced(N3, i + 2L));
     }
     facts.silent(1, 2, MessageKind.CONFIGURE, 1);

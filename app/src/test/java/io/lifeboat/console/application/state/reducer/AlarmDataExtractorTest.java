@@ -76,8 +76,7 @@ class AlarmDataExtractorTest {
             broken,
             fine.damage(),
             fine.degradation(),
-            fine.storage(),
-            fine.certificates(),
+            fine.conditions(),
             false);
     Fact told = new Fact.ReplicaDigest(NodeId.of(1), 7, "00");
     AlarmEngine controller =

@@ -317,11 +317,11 @@ class ConsoleReducerTest {
   void boundsEventAndCommandHistory() {
     Facts facts = Facts.healthy(3);
     long before = facts.state().events().size();
-    for (int i = 0; i < RunHistory.OCCURRENCES; i++) {
+    for (int i = 0; i < RunHistory.EVENTS; i++) {
       facts.requested("c" + i, new OperatorCommand.ClientRead("k"));
     }
     ConsoleState state = facts.state();
-    assertThat(state.events()).hasSize(RunHistory.OCCURRENCES);
+    assertThat(state.events()).hasSize(RunHistory.EVENTS);
     assertThat(state.droppedEventCount()).isEqualTo(before);
     assertThat(state.commands()).hasSize(RunHistory.COMMANDS);
     assertThat(state.events().getLast().sequence()).isEqualTo(state.lastSequence());

@@ -1,18 +1,17 @@
-package io.lifeboat.console.application.etcd;
+package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
-import io.lifeboat.console.application.state.narration.EventText;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 
 /** Describes what only an etcd cluster reports. */
-public final class EtcdEvents {
+final class EtcdEvents {
   private static final KeysByName<HistoryOrigin> ORIGINS =
       KeysByName.of(HistoryOrigin.class, EtcdMsg.class, "from-*");
 
