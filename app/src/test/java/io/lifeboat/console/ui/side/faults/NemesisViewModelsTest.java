@@ -65,7 +65,7 @@ class NemesisViewModelsTest {
 
   private static NumberInput input(String name) {
     return FaultType.ALL.stream()
-        .filter(type -> type.kind() != CommandKind.SLOW_DISK)
+        .filter(type -> type.kind().description().family() != Description.Family.PROCESSES)
         .flatMap(type -> type.parameters().stream())
         .filter(parameter -> parameter.name().equals(name))
         .map(NumberInput::new)
