@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
@@ -86,6 +87,9 @@ final class CommandPreview {
                 command instanceof OperatorCommand.StartWithFlags c && !c.flags().isEmpty())) {
       return Text.of(CommandMsg.PREVIEW_FLAGS_DECIDE);
     }
+    if (commands.stream().anyMatch(each -> QuorumChange.dependsOnHiddenFault(each, state))) {
+      return Text.of(FactsMsg.QUORUM_DEPENDS_ON_CAUSE);
+    }
     QuorumForecast forecast = QuorumForecast.of(commands, state);
     if (!forecast.isKnown() && forecast.hasQuorum()) {
       return Text.of(FactsMsg.QUORUM_NOT_KNOWN);
@@ -98,7 +102,11 @@ final class CommandPreview {
     return switch (strongest) {
       case NONE -> QuorumFormatter.describeUnchanged(forecast);
       case PAUSE -> Text.of(CommandMsg.PREVIEW_MEANWHILE, QuorumFormatter.describeLoss(forecast));
-      case BACK -> QuorumFormatter.describeRecovery(forecast);
+      // Without a leader, a node that has stopped responding stays marked even if it could vote.
+      case BACK ->
+          !forecast.isKnown() && state.nodes().stream().anyMatch(ObservedNode::unreachable)
+              ? Text.of(FactsMsg.QUORUM_NOT_KNOWN)
+              : QuorumFormatter.describeRecovery(forecast);
       case LOSS -> QuorumFormatter.describeLoss(forecast);
       case SIDES ->
           forecast.isContested()

@@ -34,7 +34,7 @@ final class DegradationPreview {
 
   private static Text describeTolerance(ToleranceLevel level, ConsoleState state) {
     Text enabled = Text.of(CommandMsg.PREVIEW_SET_TOLERANCE, DegradationFormatter.explain(level));
-    return level != ToleranceLevel.HIGH && state.run().deployment().isSecure()
+    return QuorumChange.endsEncryption(level, state)
         ? Wording.joinSentences(Text.of(CommandMsg.PREVIEW_ENDS_ENCRYPTION), enabled)
         : enabled;
   }

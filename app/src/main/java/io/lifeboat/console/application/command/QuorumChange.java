@@ -5,16 +5,20 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
+import io.lifeboat.console.application.state.ObservedNode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +49,8 @@ record QuorumChange(Effect effect, Topology after) {
   static QuorumChange of(Command command, Topology topology, ConsoleState state) {
     return switch (command) {
       case OperatorCommand.RenewCertificates _ -> afterRenewal(topology, state);
+      case SwitchCommand.SetTolerance c when endsEncryption(c.level(), state) ->
+          between(topology, topology.withOnlyCut(state.cutLinks()));
       case OperatorCommand.RollingRestart _ ->
           new QuorumChange(Effect.PAUSE, worstCaseTopology(topology, state.service().leader()));
       case OperatorCommand.AddNode c ->
@@ -65,6 +71,37 @@ record QuorumChange(Effect effect, Topology after) {
       case NemesisCommand.HealAll _ -> new QuorumChange(Effect.BACK, afterHealing(topology, state));
       default -> asDescribed(command, topology, state);
     };
+  }
+
+  /**
+   * Whether the command mends one of several reasons why a node may not respond, and a trainee
+   * cannot tell which it is. Any forecast would be a guess, or would give the fault away.
+   */
+  static boolean dependsOnHiddenFault(Command command, ConsoleState state) {
+    if (!state.ledger().hidden()) {
+      return false;
+    }
+    List<NodeId> silent =
+        state.nodes().stream()
+            .filter(node -> node.unreachable() || state.topology().isPartlyCut(node.node()))
+            .map(ObservedNode::node)
+            .filter(state.topology().voters()::contains)
+            .toList();
+    return switch (command) {
+      case OperatorCommand.RenewCertificates _,
+          NemesisCommand.RevertFault _,
+          NemesisCommand.HealAll _ ->
+          !silent.isEmpty();
+      case SwitchCommand.SetTolerance c -> endsEncryption(c.level(), state) && !silent.isEmpty();
+      case NemesisCommand.RejoinNode c -> silent.contains(c.node());
+      case NemesisCommand.UnfreezeNode c -> silent.contains(c.node());
+      default -> false;
+    };
+  }
+
+  /** Without encryption, no certificate is refused. */
+  static boolean endsEncryption(ToleranceLevel level, ConsoleState state) {
+    return level != ToleranceLevel.HIGH && state.run().deployment().isSecure();
   }
 
   private static QuorumChange asDescribed(Command command, Topology topology, ConsoleState state) {
@@ -151,6 +188,11 @@ record QuorumChange(Effect effect, Topology after) {
         next = next.withIsolated(clock.getKey());
       }
     }
+    return between(topology, next);
+  }
+
+  /** The change from one set of usable links to another. */
+  private static QuorumChange between(Topology topology, Topology next) {
     if (next.equals(topology)) {
       return new QuorumChange(Effect.NONE, topology);
     }

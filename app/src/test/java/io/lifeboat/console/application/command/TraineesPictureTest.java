@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.CertificateInfo;
+import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.ServiceState;
@@ -17,6 +21,7 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +89,71 @@ class TraineesPictureTest {
 
     assertThat(preview(new NemesisCommand.RejoinNode(NodeId.of(4)), picture))
         .startsWith("If n4 is isolated, it rejoins. A partition stays.");
+  }
+
+  /** No node hears another, and the leader has stepped down. */
+  private static Facts withoutContact(List<Link> refused) {
+    Facts facts = Facts.healthy(3);
+    report(facts, 1, 3, Set.of(), 0);
+    report(facts, 1, 3, Set.of(3), 900);
+    CertificateInfo certificate = new CertificateInfo(NodeId.of(1), "ab", 1, 0);
+    return facts
+        .add(new Fact.Certificates(List.of(certificate), refused, Map.of()))
+        .pause(500)
+        .add(
+            new Fact.Suspicions(
+                List.of(
+                    new LinkSuspicion(NodeId.of(1), NodeId.of(2), 900, 30),
+                    new LinkSuspicion(NodeId.of(1), NodeId.of(3), 900, 30),
+                    new LinkSuspicion(NodeId.of(2), NodeId.of(1), 900, 30))))
+        .add(new Fact.SteppedDown(NodeId.of(1), 1))
+        .add(new Fact.RoleChanged(NodeId.of(1), Role.FOLLOWER, 1));
+  }
+
+  private static List<Link> allLinks() {
+    return List.of(
+        new Link(NodeId.of(1), NodeId.of(2)),
+        new Link(NodeId.of(1), NodeId.of(3)),
+        new Link(NodeId.of(2), NodeId.of(3)));
+  }
+
+  @Test
+  void previewOfPossibleCureIsTheSameWhateverTheFault() {
+    ConsoleState expired = picture(withoutContact(allLinks()));
+    ConsoleState partitioned = picture(withoutContact(List.of()));
+    for (var cure :
+        List.of(
+            new OperatorCommand.RenewCertificates(),
+            new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM),
+            new NemesisCommand.RejoinNode(NodeId.of(3)),
+            new NemesisCommand.UnfreezeNode(NodeId.of(3)),
+            new NemesisCommand.HealAll(""))) {
+      assertThat(preview(cure, expired))
+          .endsWith("that depends on why it does not respond.")
+          .isEqualTo(preview(cure, partitioned));
+    }
+  }
+
+  @Test
+  void renewalInHealthyClusterKeepsQuorum() {
+    assertThat(preview(new OperatorCommand.RenewCertificates(), picture(healthy())))
+        .contains("The quorum does not change: 5 of 5");
+  }
+
+  @Test
+  void startWithoutLeaderDoesNotClaimThatQuorumStaysLost() {
+    ConsoleState picture = picture(withoutContact(List.of()).killed(2));
+
+    assertThat(preview(new OperatorCommand.StartNode(NodeId.of(2)), picture))
+        .contains("It is not known whether a majority remains");
+  }
+
+  @Test
+  void fullViewKnowsThatEndingEncryptionEndsRefusals() {
+    ConsoleState state = withoutContact(allLinks()).fold().state();
+
+    assertThat(preview(new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM), state))
+        .contains("3 of 3", "the quorum holds");
   }
 
   @Test
