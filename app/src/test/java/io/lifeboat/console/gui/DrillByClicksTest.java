@@ -3,7 +3,6 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.oncall.OnCall;
@@ -20,7 +19,6 @@ import java.util.stream.LongStream;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.TextField;
 import javafx.stage.Window;
@@ -115,21 +113,27 @@ class DrillByClicksTest extends GuiTest {
     until("the cue to diagnose", () -> isThere("drill-task-diagnose"));
     reveal("drill-kind");
     click("drill-kind");
+    // Outside a field, N, P, A, C and Space are shortcuts of the window.
+    type("a node proc");
+    assertThat(typedKind()).isEqualTo("a node proc");
     await("the kinds there are", () -> kind("a node’s process has died") != null);
     pointAtRest("the kind", () -> kind("a node’s process has died"));
     clickHere();
-    ComboBox<?> kinds = (ComboBox<?>) find("drill-kind");
-    assertThat(onFx(kinds::getValue)).isEqualTo(MalfunctionKind.NODE_KILLED);
+    assertThat(typedKind()).isEqualTo("a node’s process has died");
     reveal("drill-say");
     click("drill-node-" + node);
     click("drill-say");
     until("the diagnosis is right", () -> isMet("diagnose"));
   }
 
+  private String typedKind() throws Exception {
+    return onFx(() -> ((TextField) find("drill-kind")).getText());
+  }
+
   /** In the middle of what says so in an open list, on the screen; null while there is none. */
   private static Point2D kind(String text) {
     for (Window window : Window.getWindows()) {
-      for (Node cell : window.getScene().getRoot().lookupAll(".combo-box-popup .list-cell")) {
+      for (Node cell : window.getScene().getRoot().lookupAll("#drill-kinds .list-cell")) {
         if (cell instanceof ListCell<?> line && text.equals(line.getText())) {
           Bounds at = line.localToScreen(line.getBoundsInLocal());
           return at == null ? null : new Point2D(at.getCenterX(), at.getCenterY());

@@ -26,17 +26,20 @@ import io.lifeboat.console.ui.pages.drills.DrillPane;
 import io.lifeboat.console.ui.pages.drills.DrillPanel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Parent;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ListView;
+import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
+import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -197,14 +200,97 @@ class DrillViewsTest extends GuiTest {
     shot("drill-catalogue");
   }
 
+  /** Chooses any kind, also one that this drill's seed does not offer. */
   private void choose(MalfunctionKind kind) throws Exception {
+    focus("drill-kind");
+    press(KeyCode.DOWN);
     onFx(
         () -> {
-          @SuppressWarnings("unchecked")
-          ComboBox<MalfunctionKind> kinds = (ComboBox<MalfunctionKind>) find("drill-kind");
-          kinds.setValue(kind);
+          ListView<MalfunctionKind> list = openKinds().orElseThrow();
+          list.getItems().setAll(List.of(kind));
+          list.getSelectionModel().selectFirst();
           return null;
         });
+    press(KeyCode.ENTER);
+    assertThat(typedKind()).isEqualTo(i18n.text(kind.label()));
+  }
+
+  @SuppressWarnings("unchecked")
+  private static Optional<ListView<MalfunctionKind>> openKinds() {
+    return Window.getWindows().stream()
+        .flatMap(window -> Stream.ofNullable(window.getScene().lookup("#drill-kinds")))
+        .map(list -> (ListView<MalfunctionKind>) list)
+        .findFirst();
+  }
+
+  private String typedKind() throws Exception {
+    return onFx(() -> ((TextField) find("drill-kind")).getText());
+  }
+
+  private List<MalfunctionKind> listedKinds() throws Exception {
+    return onFx(() -> List.copyOf(openKinds().orElseThrow().getItems()));
+  }
+
+  @Test
+  void diagnosisIsSearchedAndSubmittedByKeyboard() throws Exception {
+    openPane(420, 800);
+    begin();
+    breakIt();
+    assertThat(onFx(() -> find("drill-kind").isFocused())).as("A still acknowledges").isFalse();
+    focus("drill-kind");
+    press(KeyCode.DOWN);
+    assertThat(listedKinds()).hasSizeGreaterThan(2);
+    shot("drill-kinds-all");
+
+    type("zebra");
+    press(KeyCode.ENTER);
+    assertThat(listedKinds()).isEmpty();
+    press(KeyCode.ESCAPE);
+    assertThat(onFx(() -> openKinds().isPresent())).isFalse();
+    assertThat(typedKind()).isEmpty();
+
+    type("DIED proc");
+    assertThat(listedKinds()).containsExactly(MalfunctionKind.NODE_KILLED);
+    press(KeyCode.DOWN);
+    press(KeyCode.ENTER);
+    assertThat(typedKind()).isEqualTo("a node’s process has died");
+    assertThat(onFx(() -> find("drill-node-n1").isFocused())).isTrue();
+    press(KeyCode.SPACE);
+    for (int i = 0; i < 3; i++) {
+      press(KeyCode.TAB);
+    }
+    press(KeyCode.SPACE);
+
+    until("the diagnosis", () -> words(find("drill-diagnoses")).contains("✓ Correct"));
+    assertThat(typedKind()).isEmpty();
+    assertThat(onFx(() -> find("drill-kind").isFocused())).as("A still acknowledges").isFalse();
+  }
+
+  @Test
+  void diagnosisIsSearchedInChineseAndTabTakesIt() throws Exception {
+    openPane(420, 800);
+    begin();
+    breakIt();
+    onFx(
+        () -> {
+          i18n.languageProperty().set(Language.CHINESE);
+          return null;
+        });
+    focus("drill-kind");
+
+    type("节点宕机");
+    assertThat(listedKinds()).containsExactly(MalfunctionKind.NODE_KILLED);
+    shot("drill-kinds-zh");
+    press(KeyCode.TAB);
+    assertThat(typedKind()).isEqualTo("某个节点的进程宕机");
+    click("drill-node-n1");
+    assertThat(find("drill-say").isDisabled()).isFalse();
+
+    focus("drill-kind");
+    press(KeyCode.SHORTCUT, KeyCode.A);
+    type("node's died");
+    assertThat(listedKinds()).containsExactly(MalfunctionKind.NODE_KILLED);
+    assertThat(find("drill-say").isDisabled()).as("typing drops the choice").isTrue();
   }
 
   private List<String> selectedAfterRingClicks(int... nodes) throws Exception {
@@ -424,6 +510,9 @@ class DrillViewsTest extends GuiTest {
     StringBuilder all = new StringBuilder();
     if (node instanceof Labeled labeled && isShown(labeled)) {
       all.append(labeled.getText()).append('\n');
+    }
+    if (node instanceof TextField field && isShown(field) && field.getText().isEmpty()) {
+      all.append(field.getPromptText()).append('\n');
     }
     if (node instanceof Parent parent && isShown(parent)) {
       parent.getChildrenUnmodifiable().forEach(each -> all.append(words(each)));

@@ -1,10 +1,11 @@
 package io.lifeboat.console.ui.kit.search;
 
+import java.text.Normalizer;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Compares a query with a name, in any case and spacing. */
-final class FuzzyMatcher {
+public final class FuzzyMatcher {
   /** How a name matches, the best first. */
   enum Match {
     EXACT,
@@ -24,6 +25,20 @@ final class FuzzyMatcher {
   }
 
   private FuzzyMatcher() {}
+
+  /**
+   * Whether each typed word starts a word of the name, in any order. Chinese has no spaces, so each
+   * of its characters is a word.
+   */
+  public static boolean hasWords(String typed, String name) {
+    String words = plain(typed).replaceAll("\\p{IsIdeographic}", " $0 ");
+    return match(words, plain(name)).isByWords();
+  }
+
+  /** An input method types wide letters and spaces, and a keyboard the straight apostrophe. */
+  private static String plain(String text) {
+    return Normalizer.normalize(text, Normalizer.Form.NFKC).replace('’', '\'');
+  }
 
   static Match match(String typed, String name) {
     String wanted = normalize(typed);

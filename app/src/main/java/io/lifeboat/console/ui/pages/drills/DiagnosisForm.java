@@ -9,15 +9,12 @@ import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
-import io.lifeboat.console.ui.kit.control.Converters;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -29,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class DiagnosisForm extends VBox {
   private final DrillController drills;
   private final I18n i18n;
-  private final ComboBox<MalfunctionKind> kinds = new ComboBox<>();
+  private final KindChooser kinds;
   private final FlowPane nodes = Boxes.flow("drill-tools");
   private final ActionButton say;
   private final Label note = Labels.wrapping("diagnosis-note");
@@ -45,12 +42,7 @@ final class DiagnosisForm extends VBox {
     this.drills = drills;
     this.i18n = i18n;
     getStyleClass().add("drill-diagnosis");
-    kinds.setId("drill-kind");
-    kinds.setMaxWidth(Double.MAX_VALUE);
-    kinds.setConverter(Converters.of(kind -> i18n.text(kind.label())));
-    kinds.promptTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS));
-    kinds.setButtonCell(new ChosenKindCell());
-    kinds.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_KIND));
+    kinds = new KindChooser(i18n, this::focusNextStep);
     kinds.valueProperty().addListener((o, was, is) -> validateForm());
     nodes.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_NODES));
     say = new ActionButton("drill-say", this::submitDiagnosis);
@@ -65,32 +57,14 @@ final class DiagnosisForm extends VBox {
     validateForm();
   }
 
-  /** A combo box does not show its prompt again after its value is cleared. */
-  private final class ChosenKindCell extends ListCell<MalfunctionKind> {
-    @Override
-    protected void updateItem(@Nullable MalfunctionKind kind, boolean empty) {
-      super.updateItem(kind, empty);
-      setText(i18n.text(empty || kind == null ? DrillMsg.DIAGNOSIS : kind.label()));
-    }
-  }
-
   /** Updates the texts after a language change. */
   void refreshTexts() {
-    kinds.setConverter(Converters.of(kind -> i18n.text(kind.label())));
-    setChoices(List.copyOf(kinds.getItems()));
+    kinds.refreshTexts();
     validateForm();
   }
 
-  private void setChoices(List<MalfunctionKind> choices) {
-    MalfunctionKind chosen = kinds.getValue();
-    kinds.getItems().setAll(choices);
-    kinds.setValue(chosen != null && choices.contains(chosen) ? chosen : null);
-  }
-
   void show(List<MalfunctionKind> choices, List<NodeId> all) {
-    if (!choices.equals(kinds.getItems())) {
-      setChoices(choices);
-    }
+    kinds.setChoices(choices);
     if (all.equals(shown)) {
       return;
     }
@@ -141,7 +115,16 @@ final class DiagnosisForm extends VBox {
   }
 
   void focusKind() {
-    kinds.requestFocus();
+    kinds.focusField();
+  }
+
+  /** Leaving the field also gives the one-key shortcuts back. */
+  private void focusNextStep() {
+    if (nodes.isDisabled() || nodes.getChildren().isEmpty()) {
+      say.button().requestFocus();
+    } else {
+      nodes.getChildren().getFirst().requestFocus();
+    }
   }
 
   private List<NodeId> selectedNodes() {
