@@ -69,7 +69,6 @@ public final class ConsoleApplication {
 
   private static final String POLICIES = "policies.json";
 
-  private static final String TRAINEE_NAME = "trainee-name.txt";
   private static final String OWN_DRILLS = "drills";
   private static final String CONDITIONS = "initial-conditions";
   private static final String TRAINEE_POLICIES = "policies-trainee.json";
@@ -191,8 +190,8 @@ public final class ConsoleApplication {
     this.exit = exit;
     LoadResult loaded = preferencesStore.load(Locale.getDefault());
     chosen = loaded.preferences();
-    TraineeName names = new TraineeName(data.resolve(TRAINEE_NAME));
-    String name = givenName == null ? names.load() : TraineeName.clean(givenName);
+    TraineeName names = TraineeName.in(data);
+    String name = DrillHistory.in(data).nameAtStart(names, givenName);
     try {
       startup.accept(() -> start(loaded, createDrills(name, names), observer));
       ended.await();

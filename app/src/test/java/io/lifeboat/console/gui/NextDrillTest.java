@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The catalogue's button that leads a trainee through the course. */
@@ -33,9 +34,13 @@ class NextDrillTest extends GuiTest {
   }
 
   private void addAttempt(String drill, String end) throws IOException {
+    addAttempt(drill, end, null);
+  }
+
+  private void addAttempt(String drill, String end, @Nullable String name) throws IOException {
     var attempt =
         new DrillHistory.Attempt(
-            "2026-11-23T17:02:00Z", drill, 1, 60, 70, end, null, null, null, null, null);
+            "2026-11-23T17:02:00Z", drill, 1, 60, 70, end, null, null, null, name, null);
     Files.writeString(
         history(),
         JsonMappers.ONE_LINE.writeValueAsString(attempt) + "\n",
@@ -90,6 +95,25 @@ class NextDrillTest extends GuiTest {
 
     await("the drill", () -> !opened.isEmpty());
     assertThat(opened).containsExactly("all-processes-run 7");
+  }
+
+  @Test
+  void progressFollowsTypedName() throws Exception {
+    addAttempt("the-leader-dies", "done");
+    addAttempt("all-processes-run", "done", "Ada");
+    openCatalogue();
+    assertThat(textOf("drill-completed")).startsWith("Ada: 2 of ");
+
+    click("drill-name");
+    type("Bo");
+    assertThat(textOf("drill-completed")).startsWith("Bo: 0 of ");
+    assertThat(textOf("drill-next")).isEqualTo("Next: Respond to your first alarm");
+    assertThat(find("drill-progress").getAccessibleText()).startsWith("None yet");
+
+    press(KeyCode.SHORTCUT, KeyCode.A);
+    type("ADA ");
+    assertThat(textOf("drill-completed")).startsWith("ADA: 2 of ");
+    shot("drill-progress-by-name");
   }
 
   @Test

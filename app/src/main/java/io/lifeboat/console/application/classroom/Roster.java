@@ -118,7 +118,8 @@ public final class Roster {
   }
 
   private boolean isTaken(String name) {
-    return seats.stream().anyMatch(seat -> seat.name().equalsIgnoreCase(name));
+    return seats.stream()
+        .anyMatch(seat -> TraineeName.key(seat.name()).equals(TraineeName.key(name)));
   }
 
   /** A full disk does not stop the lesson. The page reports it. */

@@ -17,7 +17,9 @@ import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
 import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.UserErrorException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -76,10 +78,11 @@ public abstract class DrillCommands extends BaseCommand {
       Logging.applyVerbosity(verbose);
       if (DrillFinder.isOnCall(drillArgument)
           && !spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
-        DrillHistory history = DrillHistory.in(UserDirectories.ofCurrentUser().data());
-        seed =
-            OnCall.preferredSeed(
-                seed, history.load().done(), name == null ? "" : TraineeName.clean(name));
+        Path data = UserDirectories.ofCurrentUser().data();
+        DrillHistory history = DrillHistory.in(data);
+        String trainee =
+            Objects.requireNonNullElse(history.nameAtStart(TraineeName.in(data), name), "");
+        seed = OnCall.preferredSeed(seed, history.load().of(trainee).done());
         terminal.out().println(messages.get(OnCallMsg.SEED, String.valueOf(seed)));
         terminal.out().flush();
       }

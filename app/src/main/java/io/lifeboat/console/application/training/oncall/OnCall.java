@@ -36,7 +36,7 @@ public final class OnCall {
 
   /** Starts the case of this seed, or of the next one that suits the trainee's results. */
   public static void start(DrillController drills, long firstSeed) {
-    long seed = preferredSeed(firstSeed, drills.results().done(), drills.name());
+    long seed = preferredSeed(firstSeed, drills.results().done());
     drills.choose(draw(seed), seed);
   }
 
@@ -44,13 +44,12 @@ public final class OnCall {
    * Returns the first seed from {@code first} on whose case the trainee has passed least often, on
    * call or as a drill.
    *
-   * @param trainee empty to count the results of all names
+   * @param history the results of this trainee only
    */
-  public static long preferredSeed(long first, List<DrillHistory.Attempt> history, String trainee) {
+  public static long preferredSeed(long first, List<DrillHistory.Attempt> history) {
     List<String> passed =
         history.stream()
             .filter(DrillHistory.Attempt::wasPassed)
-            .filter(each -> trainee.isEmpty() || each.name() == null || trainee.equals(each.name()))
             .map(DrillHistory.Attempt::drill)
             .toList();
     int least = sources().stream().mapToInt(each -> countPasses(each, passed)).min().orElseThrow();

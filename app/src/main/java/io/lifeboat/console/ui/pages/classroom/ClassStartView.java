@@ -38,6 +38,7 @@ final class ClassStartView extends BorderPane {
   private final ActionButton join;
   private final ActionButton leave;
   private final Label joinNote = Labels.wrapping("drill-state");
+  private String offeredName = "";
 
   ClassStartView(
       InstructorClassController instructor,
@@ -79,7 +80,6 @@ final class ClassStartView extends BorderPane {
     line.setText(trainee.typedLine());
     line.setOnAction(e -> join());
     name.setId("class-join-name");
-    name.setText(drills.name());
     name.setOnAction(e -> join());
     joinNote.setId("class-join-note");
     return card(
@@ -113,6 +113,7 @@ final class ClassStartView extends BorderPane {
     line.setText(trainee.typedLine());
     if (trainee.isJoined()) {
       drills.setName(name.getText());
+      drills.confirmName();
     } else {
       line.requestFocus();
     }
@@ -131,6 +132,11 @@ final class ClassStartView extends BorderPane {
     past.show(!joined);
     line.setEditable(!connected);
     name.setEditable(!joined);
+    // Another person may have taken over on the page Drills.
+    if (!joined && !drills.name().equals(offeredName)) {
+      offeredName = drills.name();
+      name.setText(offeredName);
+    }
     join.show(
         i18n,
         joined ? ClassMsg.REJOIN : ClassMsg.JOIN,

@@ -3,11 +3,14 @@ package io.lifeboat.console.ui.pages.drills;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.OnCallMsg;
+import io.lifeboat.console.application.text.ResultMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Difficulty;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.play.DrillController.ListEntry;
 import io.lifeboat.console.application.training.drill.play.DrillHistory;
+import io.lifeboat.console.application.training.drill.trainee.TraineeName;
 import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
@@ -46,6 +49,7 @@ public final class DrillCatalogue extends BorderPane {
   private final Label completed = Labels.wrapping("muted");
   private final Map<Difficulty, VBox> columns = new EnumMap<>(Difficulty.class);
   private final List<DrillCard> cards = new ArrayList<>();
+  private final TextField name = new TextField();
   private final Label story = new Label();
   private final TextField seed = new TextField(String.valueOf(DrillController.randomSeed()));
   private boolean isSeedTyped;
@@ -57,6 +61,7 @@ public final class DrillCatalogue extends BorderPane {
   private final ActionButton next = new ActionButton("drill-next", this::startNext);
   private final CheckBox inTerminal = new CheckBox();
   private List<ListEntry> shown = List.of();
+  private String shownPerson = "";
   private Optional<Drill> shownNext = Optional.empty();
   private DrillHistory.@Nullable LoadResult shownDone;
 
@@ -88,20 +93,39 @@ public final class DrillCatalogue extends BorderPane {
     seed.textProperty().addListener((o, was, is) -> isSeedTyped = true);
     seed.accessibleTextProperty().bind(i18n.bind(DrillMsg.SEED));
     seed.textProperty().subscribe(this::updateStartButtons);
-    TextField name = new TextField(drills.name());
     name.setId("drill-name");
     Inputs.setPrompt(name, i18n.bind(DrillMsg.NAME));
-    name.textProperty().addListener((o, was, is) -> drills.setName(is));
+    name.textProperty()
+        .addListener(
+            (o, was, is) -> {
+              if (!isNameShown()) {
+                drills.setName(is);
+              }
+            });
+    name.setOnAction(e -> drills.confirmName());
+    name.focusedProperty()
+        .addListener(
+            (o, was, is) -> {
+              // Another program may take the focus in the middle of a name.
+              if (!is && (getScene() == null || !name.equals(getScene().getFocusOwner()))) {
+                drills.confirmName();
+              }
+            });
     Label title = Labels.bound(i18n.bind(DrillMsg.CATALOGUE), "page-title");
     Boxes.stretched(title);
     return Boxes.row(
         "page-head",
         title,
+        Labels.bound(i18n.bind(ResultMsg.COLUMN_NAME), "muted"),
         name,
         Labels.bound(i18n.bind(DrillMsg.SEED), "muted"),
         seed,
         onCall,
         lead);
+  }
+
+  private boolean isNameShown() {
+    return TraineeName.clean(name.getText()).equals(drills.name());
   }
 
   private HBox createCourseRow() {
@@ -149,6 +173,14 @@ public final class DrillCatalogue extends BorderPane {
   }
 
   private void refresh() {
+    // A drill and a class ask for the name too.
+    if (!isNameShown()) {
+      name.setText(drills.name());
+    }
+    if (!drills.person().equals(shownPerson)) {
+      shownPerson = drills.person();
+      showCompleted();
+    }
     if (!drills.entries().equals(shown) || !drills.next().equals(shownNext)) {
       shown = drills.entries();
       shownNext = drills.next();
@@ -169,10 +201,7 @@ public final class DrillCatalogue extends BorderPane {
   private void rebuildCards() {
     cards.clear();
     columns.values().forEach(column -> column.getChildren().clear());
-    List<ListEntry> listed =
-        shown.stream()
-            .filter(offer -> offer.drill().needsTerminal() == inTerminal.isSelected())
-            .toList();
+    List<ListEntry> listed = listed();
     for (ListEntry offer : listed) {
       Drill drill = offer.drill();
       boolean isNext = shownNext.equals(Optional.of(drill));
@@ -181,15 +210,27 @@ public final class DrillCatalogue extends BorderPane {
       cards.add(card);
       Objects.requireNonNull(columns.get(drill.grade())).getChildren().add(card);
     }
-    completed.setText(
-        i18n.text(
-            DrillMsg.COMPLETED,
-            listed.stream().filter(offer -> offer.isPassed()).count(),
-            listed.size()));
+    showCompleted();
     shownNext
         .or(() -> listed.stream().map(ListEntry::drill).findFirst())
         .ifPresent(this::showStory);
     updateStartButtons();
+  }
+
+  private List<ListEntry> listed() {
+    return shown.stream()
+        .filter(offer -> offer.drill().needsTerminal() == inTerminal.isSelected())
+        .toList();
+  }
+
+  private void showCompleted() {
+    List<ListEntry> listed = listed();
+    Text count =
+        Text.of(
+            DrillMsg.COMPLETED, listed.stream().filter(ListEntry::isPassed).count(), listed.size());
+    completed.setText(
+        i18n.text(
+            shownPerson.isEmpty() ? count : Text.of(DrillMsg.COMPLETED_BY, shownPerson, count)));
   }
 
   private void startOnCall() {

@@ -73,13 +73,15 @@ class OnCallTest {
   void drawsEveryCaseBeforeRepeatingPassedOne() {
     List<DrillHistory.Attempt> history = new ArrayList<>();
     for (int i = 0; i < OnCall.sources().size(); i++) {
-      history.add(attempt(OnCall.draw(OnCall.preferredSeed(1, history, "Ada")).id(), true));
+      history.add(attempt(OnCall.draw(OnCall.preferredSeed(1, history)).id(), true));
     }
     assertThat(history).doesNotHaveDuplicates();
-    assertThat(OnCall.preferredSeed(1, history, "Ada")).isEqualTo(1);
-    assertThat(OnCall.preferredSeed(1, history.subList(0, 1), "Bo")).isEqualTo(1);
-    assertThat(OnCall.preferredSeed(1, List.of(attempt(OnCall.draw(1).id(), false)), "Ada"))
+    assertThat(OnCall.preferredSeed(1, history)).isEqualTo(1);
+    assertThat(
+            OnCall.preferredSeed(
+                1, new DrillHistory.LoadResult(history.subList(0, 1), 0, "Ada").of("Bo").done()))
         .isEqualTo(1);
+    assertThat(OnCall.preferredSeed(1, List.of(attempt(OnCall.draw(1).id(), false)))).isEqualTo(1);
   }
 
   @Test

@@ -46,13 +46,18 @@ public final class DrillController {
   private final Executor uiThread;
   private final InstantSource clock;
   private List<ListEntry> offers = List.of();
-  private DrillHistory.LoadResult done = new DrillHistory.LoadResult(List.of(), 0);
+  private DrillHistory.LoadResult everyone = DrillHistory.LoadResult.EMPTY;
+  private DrillHistory.LoadResult done = everyone;
   private @Nullable DrillSession session;
   private volatile boolean inTerminal;
   private @Nullable Debrief debrief;
   private @Nullable PlayableDrill remote;
   private @Nullable Text note;
   private String name = "";
+
+  /** The last name that the user has confirmed. It is never a guest's, or half typed. */
+  private String confirmedName = "";
+
   private String recordedName = "";
   private boolean needsName;
   private boolean nameChanged;
@@ -157,20 +162,29 @@ public final class DrillController {
 
   /** Reads the list again. */
   public void reload() {
+    String user = confirmedName;
     background.execute(
         () -> {
+          history.claim(user);
           DrillHistory.LoadResult read = history.load();
           List<ListEntry> found = new ArrayList<>();
           BuiltInDrills.ALL.forEach(
-              each -> found.add(createEntry(BuiltInDrills.load(each), false, read)));
-          files.all().forEach(each -> found.add(createEntry(each, true, read)));
+              each -> found.add(new ListEntry(BuiltInDrills.load(each), false, null, false)));
+          files.all().forEach(each -> found.add(new ListEntry(each, true, null, false)));
           uiThread.execute(
               () -> {
-                done = read;
-                offers = List.copyOf(found);
+                everyone = read;
+                offers = found;
+                followName();
                 onChange.run();
               });
         });
+  }
+
+  /** Takes the progress from the results of the current name. */
+  private void followName() {
+    done = everyone.of(name);
+    offers = offers.stream().map(each -> createEntry(each.drill(), each.own(), done)).toList();
   }
 
   private static ListEntry createEntry(Drill drill, boolean own, DrillHistory.LoadResult read) {
@@ -195,9 +209,14 @@ public final class DrillController {
     return offers;
   }
 
-  /** The results so far, oldest first. */
+  /** The results of the current name, oldest first. */
   public DrillHistory.LoadResult results() {
     return done;
+  }
+
+  /** Whose progress the entries and results are; empty while nobody has given a name. */
+  public String person() {
+    return everyone.personOf(name);
   }
 
   /** The message for the last request; null when there is none. */
@@ -214,7 +233,9 @@ public final class DrillController {
   public void useName(@Nullable String known, Consumer<String> store) {
     name = known == null ? "" : known;
     needsName = known == null;
+    confirmedName = name;
     nameStore = store;
+    followName();
   }
 
   /**
@@ -234,15 +255,29 @@ public final class DrillController {
       needsName = own.missing();
       nameChanged = false;
     }
+    followName();
   }
 
   private record OwnName(String name, boolean missing) {}
 
-  /** Sets the name for the next drill. */
+  /** Sets the name for the next drill, and shows its progress. It may be half typed. */
   public void setName(String trainee) {
     name = TraineeName.clean(trainee);
     needsName = false;
     nameChanged = true;
+    followName();
+    onChange.run();
+  }
+
+  /** Saves the name that was set, now that it is complete. */
+  public void confirmName() {
+    if (nameChanged && ownName == null) {
+      String entered = name;
+      nameChanged = false;
+      confirmedName = entered;
+      background.execute(() -> nameStore.accept(entered));
+      reload();
+    }
   }
 
   /** Answers the question for the name. An empty one means none. */
@@ -261,15 +296,11 @@ public final class DrillController {
   }
 
   private void signIn(@Nullable PlayableDrill drill) {
-    String entered = name;
-    recordedName = entered;
-    if (drill != null && !entered.isEmpty()) {
-      drill.setTrainee(entered);
+    recordedName = name;
+    if (drill != null && !name.isEmpty()) {
+      drill.setTrainee(name);
     }
-    if (nameChanged && ownName == null) {
-      nameChanged = false;
-      background.execute(() -> nameStore.accept(entered));
-    }
+    confirmName();
   }
 
   public String name() {
@@ -464,10 +495,14 @@ public final class DrillController {
     }
     debrief = looked;
     onChange.run();
-    DrillHistory.Attempt one = DrillHistory.Attempt.of(looked.score(), clock.instant(), name);
+    // The next person may have typed their name while the drill ran.
+    String player = recordedName.isEmpty() ? name : recordedName;
+    String user = confirmedName;
+    DrillHistory.Attempt one = DrillHistory.Attempt.of(looked.score(), clock.instant(), player);
     background.execute(
         () -> {
           try {
+            history.claim(user);
             history.add(one);
           } catch (IOException e) {
             log.warn("LB-008: the score could not be kept", e);

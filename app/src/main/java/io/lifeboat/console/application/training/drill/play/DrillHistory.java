@@ -6,6 +6,7 @@ import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.trainee.TraineeName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,15 +29,17 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The results of a trainee's drills: a file with one line of JSON for each, oldest first. Lines are
+ * The results of everyone's drills: a file with one line of JSON for each, oldest first. Lines are
  * only appended. When there are more than {@value #MAX_LINES}, the older half is moved to another
  * file. Unreadable lines are kept and counted.
+ *
+ * <p>Results without a name belong to the owner, who used the folder first. A file next to the
+ * history keeps that name, because the owner may have no named result, or only archived ones.
  */
 public final class DrillHistory {
   static final int MAX_LINES = 2_000;
 
   private static final long MAX_BYTES = 4L * 1024 * 1024;
-  private static final int MAX_NAME = 60;
   private static final byte[] BREAK = {'\n'};
 
   /** The replacement character for bytes that cannot be decoded. */
@@ -47,9 +52,11 @@ public final class DrillHistory {
           .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
 
   private final Path file;
+  private final TraineeName ownerFile;
 
   public DrillHistory(Path file) {
     this.file = file;
+    ownerFile = new TraineeName(file.resolveSibling(file.getFileName() + ".owner"));
   }
 
   /** The history in a user's data folder. */
@@ -89,9 +96,7 @@ public final class DrillHistory {
           seconds(score.times().acknowledgeMicros()),
           seconds(score.times().diagnoseMicros()),
           seconds(score.times().restoreMicros()),
-          name == null || name.isBlank()
-              ? null
-              : name.strip().substring(0, Math.min(MAX_NAME, name.strip().length())),
+          name == null || name.isBlank() ? null : TraineeName.clean(name),
           score.passed());
     }
 
@@ -118,10 +123,61 @@ public final class DrillHistory {
    * The content of the file.
    *
    * @param unreadable how many lines cannot be read
+   * @param owner whose the results without a name are; empty until that user gives a name
    */
-  public record LoadResult(List<Attempt> done, int unreadable) {
+  public record LoadResult(List<Attempt> done, int unreadable, String owner) {
+    static final LoadResult EMPTY = new LoadResult(List.of(), 0, "");
+
     public LoadResult {
       done = List.copyOf(done);
+    }
+
+    /** The person that a name stands for. A user without one adds to the owner's results. */
+    String personOf(@Nullable String name) {
+      return name == null || name.isBlank() ? owner : name;
+    }
+
+    /** Only one person's results. Those that nobody owns yet are the asker's. */
+    public LoadResult of(String trainee) {
+      String key = TraineeName.key(personOf(trainee));
+      List<Attempt> own =
+          done.stream()
+              .filter(
+                  each -> {
+                    String person = personOf(each.name());
+                    return person.isEmpty() || TraineeName.key(person).equals(key);
+                  })
+              .toList();
+      return new LoadResult(own, unreadable, owner);
+    }
+  }
+
+  /**
+   * The name under which a console starts. The saved name was here before one that is given for
+   * this run, so it has the first claim on the results without a name.
+   *
+   * @return null if the user has yet to be asked
+   */
+  public @Nullable String nameAtStart(TraineeName saved, @Nullable String given) {
+    String earlier = saved.load();
+    String name = given == null ? earlier : TraineeName.clean(given);
+    Stream.concat(Stream.ofNullable(earlier), Stream.ofNullable(name)).forEach(this::claim);
+    return name;
+  }
+
+  /**
+   * Makes this user the owner, unless there is one. An empty name reserves the results for the name
+   * that the user gives later, so that a guest in an exercise does not get them.
+   */
+  synchronized void claim(String user) {
+    String kept = ownerFile.load();
+    if ((kept != null && !kept.isEmpty()) || !Files.exists(file)) {
+      return;
+    }
+    String first = load().owner();
+    String owner = first.isEmpty() ? user : first;
+    if (!owner.equals(kept)) {
+      ownerFile.save(owner);
     }
   }
 
@@ -140,7 +196,16 @@ public final class DrillHistory {
         done.add(read);
       }
     }
-    return new LoadResult(done, unreadable);
+    String kept = done.isEmpty() ? "" : ownerFile.load();
+    return new LoadResult(done, unreadable, kept == null ? firstName(done) : kept);
+  }
+
+  private static String firstName(List<Attempt> done) {
+    return done.stream()
+        .map(each -> TraineeName.clean(Objects.requireNonNullElse(each.name(), "")))
+        .filter(name -> !name.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   /**

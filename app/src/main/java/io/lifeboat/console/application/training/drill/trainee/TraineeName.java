@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,6 +25,19 @@ public final class TraineeName {
 
   public TraineeName(Path file) {
     this.file = file;
+  }
+
+  /** The name in a user's data folder. */
+  public static TraineeName in(Path data) {
+    return new TraineeName(data.resolve("trainee-name.txt"));
+  }
+
+  /** Equal for the names of one person, who may type them in another case, width or spacing. */
+  public static String key(String name) {
+    return Normalizer.normalize(name, Normalizer.Form.NFKC)
+        .toLowerCase(Locale.ROOT)
+        .strip()
+        .replaceAll("\\s+", " ");
   }
 
   /** One line of limited length without control characters; empty for no name. */

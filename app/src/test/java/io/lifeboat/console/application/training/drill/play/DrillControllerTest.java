@@ -28,6 +28,7 @@ import io.lifeboat.console.application.training.drill.trainee.TraineeName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -103,6 +104,30 @@ class DrillControllerTest {
   }
 
   @Test
+  void firstUserKeepsResultsWithoutName() throws Exception {
+    DrillHistory history = new DrillHistory(directory.resolve("drills.jsonl"));
+    history.add(DrillHistory.Attempt.of(DrillRun.model().score(), Instant.EPOCH, null));
+    drills.refresh();
+    work();
+    for (String typed : List.of("A", "Ad", "Ada")) {
+      drills.setName(typed);
+      assertThat(drills.entries().getFirst().isPassed()).isTrue();
+    }
+    drills.confirmName();
+    work();
+
+    drills.setName("Bo");
+    assertThat(drills.entries().getFirst().best()).isNull();
+    assertThat(drills.next().orElseThrow().id()).isEqualTo("the-leader-dies");
+    history.add(DrillHistory.Attempt.of(DrillRun.model().score(), Instant.EPOCH, "Bo"));
+    drills.confirmName();
+    work();
+
+    drills.setName("ada");
+    assertThat(drills.results().done()).singleElement().matches(each -> each.name() == null);
+  }
+
+  @Test
   void rejectsDrillWithUnknownPolicy() throws Exception {
     String text =
         DrillRun.text()
@@ -127,7 +152,16 @@ class DrillControllerTest {
       cluster.beat();
       await().until(() -> session.status().phase() == DrillStatus.Phase.RUNNING);
       assertThat(drills.debrief()).isNull();
+      drills.setName("Bo");
       drills.giveUp();
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(
+              () -> {
+                work();
+                return drills.debrief() != null;
+              });
+      drills.setName("Ada");
       await()
           .atMost(Duration.ofMinutes(1))
           .until(

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.training.drill.DrillRun;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillFiles;
 import io.lifeboat.console.application.training.drill.file.DrillParser;
+import io.lifeboat.console.application.training.drill.trainee.TraineeName;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -32,13 +33,54 @@ class DrillHistoryTest {
   }
 
   @Test
+  void resultsWithoutNameBelongToFirstName() throws IOException {
+    DrillHistory history = new DrillHistory(file());
+    for (String name : new String[] {null, "Ada L", "Bo", "ＡＤＡ  l", null}) {
+      history.add(done(name));
+    }
+    history.claim("Bo");
+
+    assertThat(history.load().of("ada l").done()).hasSize(4);
+    assertThat(history.load().of("").done()).hasSize(4);
+    assertThat(history.load().of("Bo").done()).containsExactly(done("Bo"));
+    assertThat(history.load().of("Cy").done()).isEmpty();
+  }
+
+  @Test
+  void savedNameOwnsResultsBeforeGivenOne() throws IOException {
+    DrillHistory history = new DrillHistory(file());
+    history.add(done(null));
+    TraineeName saved = new TraineeName(file().resolveSibling("name.txt"));
+    saved.save("Ada");
+
+    assertThat(history.nameAtStart(saved, " Bo ")).isEqualTo("Bo");
+    history.add(done("Bo"));
+
+    assertThat(history.nameAtStart(saved, null)).isEqualTo("Ada");
+    assertThat(history.load().of("Ada").done()).containsExactly(done(null));
+    assertThat(history.load().of("Bo").done()).containsExactly(done("Bo"));
+  }
+
+  @Test
+  void guestDoesNotGetResultsOfUserWithoutName() throws IOException {
+    DrillHistory history = new DrillHistory(file());
+    history.add(done(null));
+    history.claim("");
+    history.add(done("Guest"));
+
+    assertThat(history.load().of("").done()).containsExactly(done(null));
+    history.claim("Ada");
+    assertThat(history.load().of("Guest").done()).containsExactly(done("Guest"));
+  }
+
+  @Test
   void loadsAddedEntries() throws IOException {
     DrillHistory history = new DrillHistory(file());
     assertThat(history.load().done()).isEmpty();
     history.add(done(null));
     history.add(done("  Ada  "));
     assertThat(history.load())
-        .isEqualTo(new DrillHistory.LoadResult(List.of(done(null), done("Ada")), 0));
+        .isEqualTo(new DrillHistory.LoadResult(List.of(done(null), done("Ada")), 0, "Ada"));
     assertThat(history.load().done().getFirst().percent()).isEqualTo(100);
     assertThat(history.load().done().getFirst().at()).isEqualTo("1970-01-01T00:00:07Z");
   }
@@ -66,7 +108,7 @@ class DrillHistoryTest {
       Files.write(file(), text.getBytes(saved));
       history.add(done("张"));
       assertThat(history.load())
-          .isEqualTo(new DrillHistory.LoadResult(List.of(done("Ada"), done("张")), 0));
+          .isEqualTo(new DrillHistory.LoadResult(List.of(done("Ada"), done("张")), 0, "Ada"));
     }
   }
 
@@ -78,7 +120,8 @@ class DrillHistoryTest {
     Files.write(file(), foreign);
     history.add(done("Ada"));
 
-    assertThat(history.load()).isEqualTo(new DrillHistory.LoadResult(List.of(done("Ada")), 1));
+    assertThat(history.load())
+        .isEqualTo(new DrillHistory.LoadResult(List.of(done("Ada")), 1, "Ada"));
     assertThat(Files.readAllBytes(file())).startsWith(foreign);
   }
 
