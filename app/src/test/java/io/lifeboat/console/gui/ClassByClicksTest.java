@@ -156,6 +156,8 @@ class ClassByClicksTest extends ClassConsoleTest {
         assertThat(orders).containsExactly("the-leader-dies");
         click("show-class-scores");
         await("the scores", () -> textOf("class-legend").contains("Respond to your first alarm"));
+        assertThat(textOf("class-legend")).contains("without a pause or a hint");
+        shot("class-scores");
         click("show-class-board");
         await("the line alone", () -> isThere("class-line") && !isThere("class-state"));
         assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();

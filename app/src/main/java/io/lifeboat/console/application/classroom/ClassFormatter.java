@@ -1,7 +1,9 @@
 package io.lifeboat.console.application.classroom;
 
 import io.lifeboat.console.application.files.FileErrorText;
+import io.lifeboat.console.application.results.Cases;
 import io.lifeboat.console.application.results.CourseNumbers;
+import io.lifeboat.console.application.results.FirstAttempt;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.DeploymentMsg;
@@ -12,8 +14,10 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes the state of a class. */
@@ -115,6 +119,37 @@ public final class ClassFormatter {
     return Optional.ofNullable(row.progress())
         .filter(TraineeProgress::hasScore)
         .map(progress -> Text.of(ClassMsg.SCORE, progress.points(), progress.of()));
+  }
+
+  /**
+   * The cases passed at the first attempt, such as "2 of 4: 1, A · not known: 3".
+   *
+   * @param headings by the id of the drill. A case has that of the trainee's first drill of it
+   */
+  public static Optional<Text> firstAttempts(ClassRow row, Map<String, String> headings) {
+    Cases cases = row.cases();
+    if (cases.tried() == 0) {
+      return Optional.empty();
+    }
+    Text text = Text.of(ResultMsg.FIRST_COUNT, cases.passed(), cases.tried());
+    if (cases.passed() > 0) {
+      text = Text.of(ClassMsg.FIRST_CASES, text, headingsOf(row, FirstAttempt.PASSED, headings));
+    }
+    String open = headingsOf(row, FirstAttempt.NOT_KNOWN, headings);
+    return Optional.of(open.isEmpty() ? text : Text.of(ClassMsg.FIRST_NOT_KNOWN, text, open));
+  }
+
+  private static String headingsOf(
+      ClassRow row, FirstAttempt verdict, Map<String, String> headings) {
+    return row.cases().with(verdict).stream()
+        .flatMap(
+            id ->
+                headings.entrySet().stream()
+                    .filter(each -> Cases.idOf(each.getKey()).equals(id))
+                    .filter(each -> row.results().containsKey(each.getKey()))
+                    .limit(1))
+        .map(Map.Entry::getValue)
+        .collect(Collectors.joining(", "));
   }
 
   /** The words come from the instructor's own copy of the drill. */

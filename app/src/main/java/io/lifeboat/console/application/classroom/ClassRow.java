@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.classroom;
 
+import io.lifeboat.console.application.results.Cases;
 import io.lifeboat.console.application.results.Percent;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param progress in that round; null before the trainee has reported any
  * @param attempts how often the trainee has started that round
  * @param results by the id of the drill, with one for each of its rounds
+ * @param cases how the first attempt at each case went
  * @param recording the latest one, or null
  */
 public record ClassRow(
@@ -26,6 +28,7 @@ public record ClassRow(
     @Nullable TraineeProgress progress,
     int attempts,
     Map<String, List<TraineeProgress>> results,
+    Cases cases,
     @Nullable Path recording,
     Upload upload) {
 

@@ -3,12 +3,11 @@ package io.lifeboat.console.application.classroom;
 import io.lifeboat.cluster.text.PlainLine;
 import java.io.IOException;
 import java.net.ProtocolException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A trainee's place, which outlasts connections and the instructor's console. Thread-safe. The
@@ -20,17 +19,21 @@ final class Seat {
   private final String ticket;
   private final String name;
   private final SeatRecordings recordings;
-  private final Map<Integer, TraineeProgress> results = new ConcurrentSkipListMap<>();
+  private final SeatResults results = new SeatResults();
 
   private volatile boolean uploaded = true;
   private List<Object> savedOutline = List.of();
 
+  /**
+   * @param restarted by round; null in the files of earlier versions
+   */
   record Saved(
       String ticket,
       String name,
       List<TraineeProgress> results,
       List<SeatRecordings.Run> recordings,
-      boolean uploaded) {}
+      boolean uploaded,
+      @Nullable Map<Integer, Boolean> restarted) {}
 
   Seat(ClassFolder folder, int number, String ticket, String name, ClassLimits limits) {
     this.folder = folder;
@@ -48,7 +51,8 @@ final class Seat {
       return Optional.empty();
     }
     Seat seat = new Seat(folder, number, saved.ticket(), PlainLine.of(saved.name()), limits);
-    seat.takeResults(saved.results(), plan);
+    checkPlausible(saved.results(), plan);
+    seat.results.restore(saved.results(), Objects.requireNonNullElse(saved.restarted(), Map.of()));
     for (SeatRecordings.Run run : saved.recordings()) {
       seat.recordings.restore(run, plan.round(run.round()).drill().id());
     }
@@ -77,58 +81,58 @@ final class Seat {
     ClassMessage.Chunk chunk = report.chunk();
     // A row must not count as done between its result and its last chunk.
     uploaded &= report.uploaded();
-    takeResults(report.progress(), plan);
+    checkPlausible(report.progress(), plan);
+    report.progress().forEach(results::take);
     long stored =
         chunk == null ? 0 : recordings.store(chunk, plan.round(chunk.round()).drill().id());
     uploaded = report.uploaded();
     return stored;
   }
 
-  private void takeResults(List<TraineeProgress> reported, ClassPlan plan)
+  private static void checkPlausible(List<TraineeProgress> reported, ClassPlan plan)
       throws ProtocolException {
     for (TraineeProgress progress : reported) {
       if (!progress.isPlausible(plan.round(progress.round()).drill())) {
         throw new ProtocolException("impossible progress");
       }
-      results.put(progress.round(), progress);
     }
   }
 
   /** Writes the seat's file, unless only a clock has moved or a running recording has grown. */
   synchronized void save() throws IOException {
-    List<TraineeProgress> all = List.copyOf(results.values());
+    List<TraineeProgress> all = results.all();
+    Map<Integer, Boolean> restarts = results.restarts();
     boolean complete = uploaded && (all.isEmpty() || all.getLast().stage().isOver());
     List<Object> outline =
-        List.of(all.stream().map(TraineeProgress::outline).toList(), recordings.runs(), complete);
+        List.of(
+            all.stream().map(TraineeProgress::outline).toList(),
+            recordings.runs(),
+            complete,
+            restarts);
     if (!outline.equals(savedOutline)) {
-      folder.write(fileName(number), new Saved(ticket, name, all, recordings.runs(), complete));
+      folder.write(
+          fileName(number), new Saved(ticket, name, all, recordings.runs(), complete, restarts));
       savedOutline = outline;
     }
   }
 
   boolean hasFinished(ClassPlan.Round round) {
-    TraineeProgress result = results.get(round.number());
+    TraineeProgress result = results.in(round);
     return result != null && result.stage().isFinished();
   }
 
   ClassRow row(ClassPlan plan, boolean connected) {
     ClassPlan.Round round = plan.roundOf(number).orElse(null);
-    Map<String, List<TraineeProgress>> byDrill = new HashMap<>();
-    for (ClassPlan.Round each : plan.rounds()) {
-      TraineeProgress result = results.get(each.number());
-      if (result != null) {
-        byDrill.computeIfAbsent(each.drill().id(), _ -> new ArrayList<>()).add(result);
-      }
-    }
     ClassRow.Upload sent = uploaded ? ClassRow.Upload.COMPLETE : ClassRow.Upload.PENDING;
     return new ClassRow(
         number,
         name,
         connected,
         round,
-        round == null ? null : results.get(round.number()),
+        round == null ? null : results.in(round),
         round == null ? 0 : recordings.attempts(round.number()),
-        byDrill,
+        results.byDrill(plan),
+        results.cases(plan, recordings::attempts),
         recordings.latest(),
         recordings.isCutOff() ? ClassRow.Upload.CUT_OFF : sent);
   }

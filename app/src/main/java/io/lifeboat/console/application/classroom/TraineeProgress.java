@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.classroom;
 
+import io.lifeboat.console.application.results.FirstAttempt;
 import io.lifeboat.console.application.results.Percent;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.file.Drill;
@@ -57,6 +58,10 @@ public record TraineeProgress(
 
     public boolean isOver() {
       return compareTo(RUNNING) > 0;
+    }
+
+    boolean isBeforeStart() {
+      return this == BRIEFING || this == PREPARING;
     }
 
     /** Whether the drill reached an end, and so has a debrief. */
@@ -148,6 +153,17 @@ public record TraineeProgress(
         of == 0 ? 0 : points * 100 / of,
         stage == Stage.FINISHED || stage == Stage.NOT_PASSED,
         stage == Stage.FINISHED);
+  }
+
+  /** The verdict if this is the first attempt. A trainee in a class cannot pause. */
+  FirstAttempt asFirst() {
+    if (stage.isOver() && stage != Stage.FINISHED) {
+      return FirstAttempt.NOT_PASSED;
+    }
+    if (hints > 0) {
+      return FirstAttempt.HINT;
+    }
+    return stage == Stage.FINISHED ? FirstAttempt.PASSED : FirstAttempt.NOT_KNOWN;
   }
 
   /** The figures that are worth a write to the disk when they change. */

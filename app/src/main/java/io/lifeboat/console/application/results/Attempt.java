@@ -1,21 +1,54 @@
 package io.lifeboat.console.application.results;
 
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.DrillResult;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.trainee.TraineeName;
 import io.lifeboat.console.application.training.drill.trainee.TraineeNames;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One run of a drill: a row of the table.
  *
  * @param file the path of its recording, relative to the folder that contains all inputs
+ * @param wasPaused whether the trainee stopped the clock
+ * @param isDamaged whether the recording is damaged before the end of the drill
  */
-public record Attempt(String file, DrillResult result) {
+public record Attempt(String file, DrillResult result, boolean wasPaused, boolean isDamaged) {
   DrillScore score() {
     return result.score();
+  }
+
+  String caseId() {
+    return Cases.idOf(score().drill());
+  }
+
+  /** Equal for the same people, however they typed their names or joined their team. */
+  Set<String> people() {
+    return score().attendance().trainees().stream()
+        .map(TraineeName::key)
+        .filter(key -> !key.isEmpty())
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** The verdict if this is the first attempt. A gap may hide a hint, or the cure. */
+  FirstAttempt asFirst() {
+    boolean isCertain = !result.hasGaps() && !isDamaged;
+    if (score().end() == DrillEnd.GIVEN_UP || (isCertain && !score().passed())) {
+      return FirstAttempt.NOT_PASSED;
+    }
+    if (result.hints() > 0) {
+      return FirstAttempt.HINT;
+    }
+    if (wasPaused) {
+      return FirstAttempt.PAUSE;
+    }
+    return isCertain ? FirstAttempt.PASSED : FirstAttempt.NOT_KNOWN;
   }
 
   /** The names on one line; empty when none was given. */

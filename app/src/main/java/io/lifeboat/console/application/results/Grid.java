@@ -5,16 +5,13 @@ import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.training.drill.debrief.DrillResult;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,30 +28,21 @@ record Grid(
   /** With more drills, the columns are numbered so that the table fits a page. */
   private static final int MAX_TITLED_COLUMNS = 4;
 
-  /** The best scores, if they say more than the attempts do, and all attempts. */
+  /** The best scores, if they say more than the attempts do, first attempts, and all attempts. */
   static List<Grid> of(List<Attempt> attempts, Messages messages) {
     if (attempts.isEmpty()) {
       return List.of();
     }
-    Map<String, List<Attempt>> people = new LinkedHashMap<>();
-    for (Attempt attempt : attempts) {
-      if (!attempt.names().isEmpty()) {
-        people.computeIfAbsent(personKey(attempt), key -> new ArrayList<>()).add(attempt);
-      }
+    Readiness readiness = new Readiness(attempts);
+    List<Grid> grids = new ArrayList<>();
+    if (readiness.people().stream().anyMatch(own -> own.size() > 1)) {
+      grids.add(bestScores(readiness.people(), messages));
     }
-    Grid all = allAttempts(attempts, messages);
-    return people.values().stream().anyMatch(own -> own.size() > 1)
-        ? List.of(bestScores(people.values(), messages), all)
-        : List.of(all);
-  }
-
-  /** The same people may type their names differently, or join a team in another order. */
-  private static String personKey(Attempt attempt) {
-    return attempt.score().attendance().trainees().stream()
-        .map(name -> Normalizer.normalize(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT))
-        .map(name -> name.strip().replaceAll("\\s+", " "))
-        .sorted()
-        .collect(Collectors.joining("\n"));
+    if (!readiness.people().isEmpty()) {
+      grids.add(firstAttempts(readiness, messages));
+    }
+    grids.add(allAttempts(attempts, messages));
+    return grids;
   }
 
   private static Grid allAttempts(List<Attempt> attempts, Messages messages) {
@@ -104,13 +92,7 @@ record Grid(
         .forEach(each -> drills.putIfAbsent(each.score().drill(), each.title(messages)));
     List<String> header = new ArrayList<>(List.of(messages.get(ResultMsg.COLUMN_NAME)));
     List<String> legend = new ArrayList<>();
-    if (drills.size() > MAX_TITLED_COLUMNS) {
-      Map<String, String> headings = CourseNumbers.headings(drills.keySet());
-      header.addAll(headings.values());
-      headings.forEach((drill, heading) -> legend.add(heading + ". " + drills.get(drill)));
-    } else {
-      header.addAll(drills.values());
-    }
+    addHeadings(drills, header, legend);
     List<List<String>> rows = new ArrayList<>(List.of(header));
     for (List<Attempt> own : people) {
       List<String> row = new ArrayList<>(List.of(own.getFirst().who(messages)));
@@ -118,6 +100,51 @@ record Grid(
       rows.add(row);
     }
     return new Grid(ResultMsg.BEST, rows, column -> column > 0, legend);
+  }
+
+  private static Grid firstAttempts(Readiness readiness, Messages messages) {
+    Map<String, String> titles = new LinkedHashMap<>();
+    List<Attempt> byDate =
+        readiness.people().stream()
+            .flatMap(List::stream)
+            .sorted(Comparator.comparing(each -> each.result().date()))
+            .toList();
+    for (Attempt each : byDate) {
+      // The drill's own title is preferred to the one that it has on call.
+      if (each.caseId().equals(each.score().drill()) || !titles.containsKey(each.caseId())) {
+        titles.put(each.caseId(), each.title(messages));
+      }
+    }
+    List<String> header =
+        new ArrayList<>(
+            List.of(messages.get(ResultMsg.COLUMN_NAME), messages.get(ResultMsg.COLUMN_CASES)));
+    List<String> legend = new ArrayList<>();
+    addHeadings(titles, header, legend);
+    legend.add(messages.get(ResultMsg.FIRST_MEANS));
+    List<List<String>> rows = new ArrayList<>(List.of(header));
+    for (List<Attempt> own : readiness.people()) {
+      Cases cases = readiness.casesOf(own.getFirst()).orElseThrow();
+      List<String> row = new ArrayList<>(List.of(own.getFirst().who(messages)));
+      row.add(messages.get(ResultMsg.FIRST_COUNT, cases.passed(), cases.tried()));
+      for (String id : titles.keySet()) {
+        FirstAttempt verdict = cases.verdicts().get(id);
+        row.add(verdict == null ? NONE : messages.get(verdict.label()));
+      }
+      rows.add(row);
+    }
+    return new Grid(ResultMsg.FIRST, rows, column -> column == 1, legend);
+  }
+
+  /** Adds a heading for each drill: its title, or a number that the legend explains. */
+  private static void addHeadings(
+      Map<String, String> titles, List<String> header, List<String> legend) {
+    if (titles.size() > MAX_TITLED_COLUMNS) {
+      Map<String, String> headings = CourseNumbers.headings(titles.keySet());
+      header.addAll(headings.values());
+      headings.forEach((drill, heading) -> legend.add(heading + ". " + titles.get(drill)));
+    } else {
+      header.addAll(titles.values());
+    }
   }
 
   private static String best(List<Attempt> own, String drill, Messages messages) {

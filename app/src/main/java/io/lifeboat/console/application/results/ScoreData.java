@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a table of scores as data, with stable English names. */
@@ -22,8 +23,25 @@ final class ScoreData {
 
   private static final List<String> COLUMNS =
       List.of(
-          "name", "drill", "title", "date", "seed", "points", "of", "percent", "seconds", "hints",
-          "end", "gaps", "team", "file", "passed");
+          "name",
+          "drill",
+          "title",
+          "date",
+          "seed",
+          "points",
+          "of",
+          "percent",
+          "seconds",
+          "hints",
+          "end",
+          "gaps",
+          "team",
+          "file",
+          "passed",
+          "case",
+          "firstAttempt",
+          "casesPassed",
+          "casesTried");
 
   /** Excel rounds longer numbers. */
   private static final int MAX_DIGITS = 15;
@@ -31,16 +49,22 @@ final class ScoreData {
   private ScoreData() {}
 
   static String toJson(ScoreTable table, Messages messages) {
+    Readiness readiness = new Readiness(table.attempts());
     List<Object> attempts = new ArrayList<>();
     for (Attempt attempt : table.attempts()) {
       Map<String, @Nullable Object> fields = attempt.result().toFields(messages);
       fields.put("file", attempt.file());
+      fields.put("case", attempt.caseId());
+      fields.put("paused", attempt.wasPaused());
+      fields.put("firstAttempt", kebabCase(readiness.verdictOn(attempt)));
       attempts.add(fields);
     }
     List<Problem> problems =
         table.problems().stream().map(each -> Problem.of(each, messages)).toList();
+    List<Person> people =
+        readiness.people().stream().map(own -> Person.of(own.getFirst(), readiness)).toList();
     Document document =
-        new Document(VERSION, attempts, problems, table.withoutDrill(), table.otherFiles());
+        new Document(VERSION, attempts, problems, table.withoutDrill(), table.otherFiles(), people);
     return JsonMappers.INDENTED.writeValueAsString(document) + "\n";
   }
 
@@ -49,7 +73,26 @@ final class ScoreData {
       List<Object> attempts,
       List<Problem> problems,
       int withoutDrill,
-      List<String> otherFiles) {}
+      List<String> otherFiles,
+      List<Person> people) {}
+
+  /** The ids of the cases of a person or a team, by how the first attempt went. */
+  record Person(
+      List<String> trainees,
+      boolean team,
+      List<String> tried,
+      List<String> passed,
+      List<String> notKnown) {
+    static Person of(Attempt any, Readiness readiness) {
+      Cases cases = readiness.casesOf(any).orElseThrow();
+      return new Person(
+          any.score().attendance().trainees(),
+          any.score().attendance().isTeam(),
+          List.copyOf(cases.verdicts().keySet()),
+          cases.with(FirstAttempt.PASSED),
+          cases.with(FirstAttempt.NOT_KNOWN));
+    }
+  }
 
   record Problem(String file, String kind, String text) {
     static Problem of(FileProblem problem, Messages messages) {
@@ -59,12 +102,14 @@ final class ScoreData {
   }
 
   static String toCsv(ScoreTable table, Messages messages, CsvSeparator separator) {
+    Readiness readiness = new Readiness(table.attempts());
     CsvWriter csv = new CsvWriter(separator);
     csv.addRow(COLUMNS.stream().map(Unquoted::new).toArray());
     for (Attempt attempt : table.attempts()) {
       DrillResult result = attempt.result();
       DrillScore score = attempt.score();
       String seed = String.valueOf(score.seed());
+      Optional<Cases> cases = readiness.casesOf(attempt);
       csv.addRow(
           CsvWriter.asText(attempt.names()),
           CsvWriter.asText(score.drill()),
@@ -81,7 +126,11 @@ final class ScoreData {
           result.hasGaps(),
           score.attendance().isTeam(),
           attempt.file(),
-          score.passed());
+          score.passed(),
+          CsvWriter.asText(attempt.caseId()),
+          new Unquoted(kebabCase(readiness.verdictOn(attempt))),
+          new Unquoted(cases.map(own -> String.valueOf(own.passed())).orElse("")),
+          new Unquoted(cases.map(own -> String.valueOf(own.tried())).orElse("")));
     }
     return CsvWriter.BYTE_ORDER_MARK + csv;
   }

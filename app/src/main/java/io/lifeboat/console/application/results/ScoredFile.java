@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.results;
 
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
@@ -19,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -96,10 +99,14 @@ sealed interface ScoredFile {
 
   private static ScoredFile score(Path file, String name) throws IOException {
     List<Integer> commands = new ArrayList<>();
+    AtomicBoolean wasPaused = new AtomicBoolean();
     RecordedScore recorded =
         RecordedScore.untilDrillEnds(
             file,
             record -> {
+              if (isPause(record.fact())) {
+                wasPaused.set(true);
+              }
               if (record.fact() instanceof Fact.CommandRequested request
                   && commands.size() < MOST_COMMANDS) {
                 commands.add(Objects.hash(record.atMicros(), request.command().toString()));
@@ -114,8 +121,21 @@ sealed interface ScoredFile {
     if (progress.isVoid()) {
       return new WithoutDrill();
     }
-    Attempt attempt = new Attempt(name, recorded.result().orElseThrow());
+    Attempt attempt =
+        new Attempt(
+            name,
+            recorded.result().orElseThrow(),
+            wasPaused.get() && progress.drill().isOnCall(),
+            damage != null);
     return new Scored(attempt, progress.time().begunMicros(), commands, damage);
+  }
+
+  /** The drill's script records the trainee's pause, which exists only on call. */
+  private static boolean isPause(Fact fact) {
+    return fact instanceof Fact.CommandRequested request
+        && request.actor() == Actor.SCRIPT
+        && request.command() instanceof LogbookCommand.Hold(boolean begins)
+        && begins;
   }
 
   private static ScoredFile refuse(String name, Text reason) {

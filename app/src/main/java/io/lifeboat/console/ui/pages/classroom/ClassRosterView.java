@@ -147,7 +147,12 @@ final class ClassRosterView extends BorderPane {
       return progress.selectedRows();
     }
     scores.show(rows, columns.scores(plan));
-    legend.setText(columns.legend(plan) + "\n" + i18n.text(ResultMsg.PARTIAL));
+    legend.setText(
+        String.join(
+            "\n",
+            columns.legend(plan),
+            i18n.text(ResultMsg.PARTIAL),
+            i18n.text(ResultMsg.FIRST_MEANS)));
     Labels.setShown(legend, !plan.rounds().isEmpty());
     return scores.selectedRows();
   }

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.classroom.TraineeProgress;
 import io.lifeboat.console.application.results.CourseNumbers;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.pages.classroom.RosterTable.Column;
@@ -72,7 +73,7 @@ final class RosterColumns {
             row -> ClassFormatter.task(row).map(text -> text.in(i18n.language()))));
   }
 
-  /** Each trainee's best score in each drill so far. */
+  /** Each trainee's best score in each drill so far, and the cases passed at the first attempt. */
   List<Column> scores(ClassPlan plan) {
     Messages messages = Messages.of(i18n.language());
     Map<String, String> headings = headings(plan);
@@ -85,6 +86,14 @@ final class RosterColumns {
               FIGURE,
               row -> Optional.of(row.best(drill).map(best -> best.format(messages)).orElse("–"))));
     }
+    columns.add(
+        new Column(
+            i18n.text(ResultMsg.FIRST),
+            300,
+            WORDS,
+            row ->
+                Optional.of(
+                    ClassFormatter.firstAttempts(row, headings).map(i18n::text).orElse("–"))));
     return columns;
   }
 
