@@ -864,6 +864,12 @@ public sealed interface Fact {
   @JsonTypeName("state-received")
   record StateReceived(NodeId node, NodeId from, long index) implements Fact {}
 
+  /**
+   * A member of an external engine starts again without its database, to get it from the others.
+   */
+  @JsonTypeName("store-discarded")
+  record StoreDiscarded(NodeId node) implements Fact {}
+
   /** An automatic repair is due but not safe yet. It is reported again if the reason changes. */
   @JsonTypeName("repair-waiting")
   record RepairWaiting(NodeId node, Phrase explanation) implements Fact {}

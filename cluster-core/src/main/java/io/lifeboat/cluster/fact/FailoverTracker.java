@@ -217,6 +217,7 @@ public final class FailoverTracker {
           Fact.KeysDiffer _,
           Fact.RepairChanged _,
           Fact.RepairWaiting _,
+          Fact.StoreDiscarded _,
           Fact.StateReceived _,
           Fact.BackupWritten _,
           Fact.BackupChecked _,

@@ -210,6 +210,7 @@ public final class SampleFacts {
     facts.add(new Fact.KeysOverwritten(List.of("drill/price")));
     facts.add(new Fact.KeyChanged("price", null, true));
     facts.add(new Fact.QuotaUsed(1_048_576, 71_303_168));
+    facts.add(new Fact.StoreDiscarded(N2));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

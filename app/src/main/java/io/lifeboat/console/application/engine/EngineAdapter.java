@@ -25,6 +25,15 @@ public interface EngineAdapter {
     return null;
   }
 
+  /**
+   * Whether a member that keeps this flag is as safe as one without it.
+   *
+   * @param mayResize whether the size of its store is the problem to solve
+   */
+  default boolean isHarmless(String flag, boolean mayResize) {
+    return false;
+  }
+
   /** The lines for a POSIX shell that do the same as the command. */
   default List<String> terminalLines(Command command, ConsoleState state) {
     return List.of();

@@ -10,9 +10,19 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** What etcd adds to the console, and the only way into this package from its layer. */
 public final class EtcdAdapter implements EngineAdapter {
+  /** These apply to one start, say where the files are, or only make etcd report more. */
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          "--((initial-cluster[a-z-]*|force-new-cluster|data-dir|metrics)=.*"
+              + "|log-level=(debug|info)|(pre-vote|strict-reconfig-check)=true)");
+
+  private static final Pattern RESIZING =
+      Pattern.compile("--(quota-backend-bytes|auto-compaction-(mode|retention))=(?!0$).*");
+
   @Override
   public MessageKey introduction() {
     return EtcdMsg.NEW_CLUSTER;
@@ -28,6 +38,11 @@ public final class EtcdAdapter implements EngineAdapter {
   @Override
   public Text refusalToAdd() {
     return Text.of(EtcdMsg.REFUSES_TO_ADD);
+  }
+
+  @Override
+  public boolean isHarmless(String flag, boolean mayResize) {
+    return HARMLESS.matcher(flag).matches() || (mayResize && RESIZING.matcher(flag).matches());
   }
 
   @Override

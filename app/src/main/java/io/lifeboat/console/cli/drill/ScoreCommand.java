@@ -13,6 +13,7 @@ import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
+import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.ResultMsg;
@@ -42,6 +43,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -188,7 +190,15 @@ public final class ScoreCommand extends BaseCommand {
     console.println(
         table.getLast() + "   " + messages.get(ResultMsg.SCORE_PERCENT, score.percent()));
     console.println(messages.format(DrillFormatter.verdict(score)));
+    Optional.ofNullable(debrief.reasons().decision())
+        .map(messages::format)
+        .ifPresent(console::println);
     console.println();
+    if (!debrief.reasons().evidence().isEmpty()) {
+      console.println(messages.get(EvidenceMsg.HEADING));
+      debrief.reasons().evidence().forEach(line -> printIndented(console, messages.format(line)));
+      console.println();
+    }
     OriginalTimes.withComparison(drill, score.times())
         .forEach(line -> console.println("  " + messages.format(line)));
   }

@@ -52,6 +52,7 @@ final class EtcdCluster implements ExternalCluster {
   final ClusterChanges changes;
   private final ExternalSetup setup;
   private final EtcdProgram program;
+  private final Set<NodeId> hasRun = new HashSet<>();
   private final MemberFlags flags;
   private final History history = new History();
   private final Map<NodeId, EtcdMember> processes = new ConcurrentHashMap<>();
@@ -354,7 +355,10 @@ final class EtcdCluster implements ExternalCluster {
       setup
           .facts()
           .offer(FactRecord.CONDUCTOR, new Fact.HistoryRestarted(node.node(), origin.get()));
+    } else if (hasRun.contains(node.node()) && !EtcdFiles.hasDatabase(node.directory())) {
+      setup.facts().offer(FactRecord.CONDUCTOR, new Fact.StoreDiscarded(node.node()));
     }
+    hasRun.add(node.node());
     EtcdMember member =
         new EtcdMember(node, this, setup.launcher(), program.command(start.arguments()));
     processes.put(member.node, member);

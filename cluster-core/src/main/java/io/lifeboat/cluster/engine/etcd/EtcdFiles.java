@@ -38,6 +38,10 @@ final class EtcdFiles implements EngineFiles {
     return hasFile(directory.resolve("member/snap"), "*.snap");
   }
 
+  static boolean hasDatabase(Path directory) {
+    return Files.exists(directory.resolve("member/snap/db"));
+  }
+
   /**
    * The members that a restore has written into its snapshot, which has the term 1. They are JSON
    * within JSON there. Empty for other directories.

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.recording.report;
 
 import io.lifeboat.console.application.state.clients.ServiceHistory;
 import io.lifeboat.console.application.state.clients.ServiceMark;
+import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.MessageKey;
@@ -9,6 +10,7 @@ import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +54,20 @@ record ClientsSvg(
         bars(debrief),
         marks(debrief),
         ticks(debrief),
-        List.of(
-            new Sample("served", DrillMsg.LEGEND_ANSWERED),
-            new Sample("unserved", DrillMsg.LEGEND_UNANSWERED)),
+        legend(debrief),
         notes);
+  }
+
+  private static List<Sample> legend(Debrief debrief) {
+    List<Sample> legend =
+        new ArrayList<>(
+            List.of(
+                new Sample("served", DrillMsg.LEGEND_ANSWERED),
+                new Sample("unserved", DrillMsg.LEGEND_UNANSWERED)));
+    if (!debrief.clients().stalls().isEmpty()) {
+      legend.add(new Sample("stall", ClientsMsg.STALL));
+    }
+    return legend;
   }
 
   private static List<Bar> bars(Debrief debrief) {
@@ -69,12 +81,26 @@ record ClientsSvg(
         bars.add(new Bar("unserved", x, width, Math.ceil(HEIGHT * missed / bar.requests())));
       }
     }
+    for (ServiceHistory.Stall stall : debrief.clients().stalls()) {
+      double x = x(debrief.elapsedMicros(stall.fromMicros()), debrief);
+      bars.add(
+          new Bar(
+              "stall",
+              x,
+              Math.max(1, x(debrief.elapsedMicros(stall.toMicros()), debrief) - x),
+              HEIGHT));
+    }
     return bars;
   }
 
   /** Numbers that would overlap move aside. */
   private static List<Mark> marks(Debrief debrief) {
-    List<ServiceMark> shown = debrief.chartMarks().stream().limit(MAX_MARKS).toList();
+    List<ServiceMark> shown =
+        debrief.chartMarks().stream()
+            .sorted(Comparator.comparing(mark -> mark.kind() == ServiceMark.Kind.LOOK))
+            .limit(MAX_MARKS)
+            .sorted(Comparator.comparingLong(ServiceMark::atMicros))
+            .toList();
     List<Mark> marks = new ArrayList<>();
     double free = LEFT;
     for (ServiceMark mark : shown) {

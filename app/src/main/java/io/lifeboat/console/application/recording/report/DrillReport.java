@@ -10,6 +10,7 @@ import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.debrief.DrillResult;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.TraineeAction;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
     Timeline timeline = new Timeline(progress);
     joinEqualSpans(debrief.truth()).forEach(span -> timeline.add(span, debrief.toMicros()));
     debrief.seen().forEach(timeline::add);
-    timeline.addActions();
+    timeline.addActions(debrief.score());
     timeline.entries.sort(Comparator.comparingLong(Entry::atMicros));
     return Optional.of(new DrillReport(recorded.result().orElseThrow(), debrief, timeline.entries));
   }
@@ -149,11 +150,11 @@ public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timel
       }
     }
 
-    void addActions() {
+    void addActions(DrillScore score) {
       for (TraineeAction each : progress.response().actions()) {
         Text action = Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each));
-        Text rated = Text.of(ReportMsg.DEBRIEF_RATED, action, Debrief.describeRating(each));
-        add(each.atMicros(), Kind.ACTION, rated, Debrief.isBeneficial(each));
+        Text rated = Text.of(ReportMsg.DEBRIEF_RATED, action, Debrief.describeRating(each, score));
+        add(each.atMicros(), Kind.ACTION, rated, Debrief.isBeneficial(each, score));
       }
     }
 

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.recording.report.DrillReport.Entry;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
+import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.HtmlTable;
 import io.lifeboat.console.application.text.HtmlTable.Cell;
 import io.lifeboat.console.application.text.IncidentMsg;
@@ -31,6 +32,7 @@ import io.lifeboat.console.application.training.incident.OriginalTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The debrief of a drill, which is printed on separate pages of a report. */
@@ -39,6 +41,8 @@ record HtmlDebrief(
     MessageKey checklistHeading,
     List<Item> checklist,
     @Nullable ClientsSvg clients,
+    MessageKey evidenceHeading,
+    List<Text> evidence,
     MessageKey lessonsHeading,
     List<Advice> lessons,
     @Nullable Story incident,
@@ -96,6 +100,8 @@ record HtmlDebrief(
         ChecklistMsg.HEADING,
         debrief.score().checklist().items().stream().map(HtmlDebrief::item).toList(),
         ClientsSvg.of(debrief),
+        EvidenceMsg.HEADING,
+        debrief.reasons().evidence(),
         lostPoints ? ReportMsg.DEBRIEF_IMPROVE : ReportMsg.DEBRIEF_REMEMBER,
         lessons.stream().map(each -> advice(each, drill, messages)).toList(),
         IncidentParser.of(drill).map(HtmlDebrief::story).orElse(null),
@@ -134,6 +140,8 @@ record HtmlDebrief(
     } else {
       lines.add(new Cell("", DrillFormatter.endReason(score.end())));
       lines.add(new Cell(score.passed() ? "who" : "who warning", DrillFormatter.verdict(score)));
+      Optional.ofNullable(report.debrief().reasons().decision())
+          .ifPresent(decision -> lines.add(new Cell("", decision)));
     }
     if (result.hasGaps()) {
       lines.add(new Cell("warning", ReportMsg.DEBRIEF_GAPS));

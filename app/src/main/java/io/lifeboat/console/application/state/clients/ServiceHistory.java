@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state.clients;
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +13,7 @@ import java.util.List;
  * @param bars oldest first; a time without requests has none
  */
 public record ServiceHistory(
-    long fromMicros, long toMicros, List<Bar> bars, List<ServiceMark> marks) {
+    long fromMicros, long toMicros, List<Bar> bars, List<Stall> stalls, List<ServiceMark> marks) {
   private static final long SECOND = 1_000_000;
   private static final long SHORTEST_MICROS = 60 * SECOND;
   private static final int MAX_BARS = 300;
@@ -28,8 +29,12 @@ public record ServiceHistory(
     }
   }
 
+  /** A time in which no request was answered. Those that waited may all have been served later. */
+  public record Stall(long fromMicros, long toMicros) {}
+
   public ServiceHistory {
     bars = List.copyOf(bars);
+    stalls = List.copyOf(stalls);
     marks = List.copyOf(marks);
   }
 
@@ -41,12 +46,25 @@ public record ServiceHistory(
         from,
         to,
         bars(state.client().account(), from, to),
+        stalls(state, from, to),
         ServiceMark.between(state, from, state.nowMicros()));
   }
 
   public static ServiceHistory between(ConsoleState state, long from, long to) {
     return new ServiceHistory(
-        from, to, bars(state.client().account(), from, to), ServiceMark.between(state, from, to));
+        from,
+        to,
+        bars(state.client().account(), from, to),
+        stalls(state, from, to),
+        ServiceMark.between(state, from, to));
+  }
+
+  private static List<Stall> stalls(ConsoleState state, long from, long to) {
+    return state.timeline().clients().within(from, to).stream()
+        .filter(each -> each.value() == ClientAvailability.UNAVAILABLE)
+        .map(each -> new Stall(Math.max(from, each.fromMicros()), Math.min(to, each.endMicros(to))))
+        .filter(each -> each.toMicros > each.fromMicros)
+        .toList();
   }
 
   private static List<Bar> bars(ServiceAccount account, long from, long to) {

@@ -37,6 +37,8 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
     ALARM,
     /** A switch goes back to the policy, which rarely explains trouble. */
     RESET,
+    /** A command that changes nothing, which only a debrief shows. */
+    LOOK,
     POLICY
   }
 

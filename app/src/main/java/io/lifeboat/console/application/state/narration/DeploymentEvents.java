@@ -13,23 +13,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Describes refused connections and other machines. */
-final class DeploymentEvents {
+public final class DeploymentEvents {
   private static final KeysByName<RefusalReason> REFUSALS =
       KeysByName.of(RefusalReason.class, DeploymentMsg.class, "*");
 
   private DeploymentEvents() {}
 
-  static EventText describeRefusal(Fact.ConnectionRefused f) {
+  public static Text title(Fact.ConnectionRefused f) {
     NodeId peer = f.peer();
     MessageKey reason = REFUSALS.key(f.reason());
+    return Text.of(
+        DeploymentMsg.REFUSED,
+        Wording.of(f.by()),
+        peer == null ? DeploymentMsg.A_STRANGER : Wording.of(peer),
+        reason);
+  }
+
+  static EventText describeRefusal(Fact.ConnectionRefused f) {
+    NodeId peer = f.peer();
     return EventText.of(
         ClusterEvent.Category.LINK,
         ClusterEvent.Severity.ABNORMAL,
-        Text.of(
-            DeploymentMsg.REFUSED,
-            Wording.of(f.by()),
-            peer == null ? DeploymentMsg.A_STRANGER : Wording.of(peer),
-            reason),
+        title(f),
         Text.of(
             f.reason() == RefusalReason.NO_NEW_CONNECTIONS
                 ? DeploymentMsg.NO_NEW_CONNECTIONS_WHY

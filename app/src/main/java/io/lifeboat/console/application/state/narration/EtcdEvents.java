@@ -69,6 +69,14 @@ final class EtcdEvents {
         List.of());
   }
 
+  static EventText storeDiscarded(Fact.StoreDiscarded f) {
+    return EventText.process(
+        f.node(),
+        ClusterEvent.Severity.NOTICE,
+        Text.of(EtcdMsg.STORE_DISCARDED, f.node()),
+        Text.of(EtcdMsg.STORE_DISCARDED_WHY));
+  }
+
   static EventText historyRestarted(Fact.HistoryRestarted f) {
     return EventText.process(
         f.node(),

@@ -121,6 +121,7 @@ public final class Narrator {
       case Fact.StoreAlarm f -> EtcdEvents.storeAlarm(f);
       case Fact.KeysDeleted f -> EtcdEvents.keysDeleted(f);
       case Fact.KeysOverwritten f -> EtcdEvents.keysOverwritten(f);
+      case Fact.StoreDiscarded f -> EtcdEvents.storeDiscarded(f);
       case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
       case Fact.HistoryResumed f -> DetectionEvents.historyResumed(f);
       case Fact.DiskSpace f -> ProcessEvents.diskSpaceChanged(context, f);

@@ -97,7 +97,7 @@ record FactRouter(StateBuilder builder) {
       case Fact.VoteRefused f -> builder.addMark(TimelineMark.Kind.VOTE_REFUSED, f.node());
       case Fact.RepairWaiting f ->
           builder.detection = DetectionReducer.onRepairWaiting(builder.detection, f);
-      case Fact.StateReceived _ -> {
+      case Fact.StateReceived _, Fact.StoreDiscarded _ -> {
         // It appears only in the event log.
       }
       case Fact.RecordWithheld f -> builder.addMark(TimelineMark.Kind.DAMAGE, f.node());

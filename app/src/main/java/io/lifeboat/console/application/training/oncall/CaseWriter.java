@@ -27,6 +27,12 @@ final class CaseWriter {
   private static final Pattern NODE = Pattern.compile("\\bn([1-9])\\b");
   private static final int MAX_DELAY_MS = 12_000;
 
+  /** How long another team works on a fault. */
+  private static final int TEAM_MS = 20_000;
+
+  /** Long enough for a mitigation to matter. */
+  private static final int TEAM_WITH_MITIGATION_MS = 60_000;
+
   private CaseWriter() {}
 
   static boolean hasComplaint(Drill source) {
@@ -49,11 +55,18 @@ final class CaseWriter {
                       ObjectReader.of(document, DrillParser.SHAPE, mistakes),
                       DrillParser.COMPLAINT));
       file.put("id", id).put("conceal", "cause");
-      file.set("title", BilingualText.of(Text.of(OnCallMsg.REVEALED, source.title())).toJson());
+      // The title of an incident names its real cause, which may lie deeper than the case shows.
+      OnCallMsg title = source.isIncident() ? OnCallMsg.REVEALED_INCIDENT : OnCallMsg.REVEALED;
+      file.set("title", BilingualText.of(Text.of(title, source.title())).toJson());
       file.set(
           "story",
           BilingualText.of(Text.of(OnCallMsg.STORY, complaint, String.valueOf(seed))).toJson());
-      file.set("tasks", NeutralTasks.of(DrillParser.parse(id, text), seed));
+      JsonNode mitigation = file.path(DrillParser.MITIGATION.name());
+      file.set("tasks", NeutralTasks.of(DrillParser.parse(id, text), seed, mitigation));
+      int teamMs = mitigation.isMissingNode() ? TEAM_MS : TEAM_WITH_MITIGATION_MS;
+      file.path("malfunctions")
+          .findParents("repairedAfterMs")
+          .forEach(malfunction -> ((ObjectNode) malfunction).put("repairedAfterMs", teamMs));
       // The tasks for which the steps of the cure waited are gone.
       file.path("cure")
           .findParents("task")

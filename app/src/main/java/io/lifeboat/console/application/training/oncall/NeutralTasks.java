@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.oncall;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.text.Text;
@@ -11,10 +12,15 @@ import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes tasks whose words, points and time limits are the same in every case. */
+/**
+ * Writes tasks whose words, points and time limits are the same in every case. The two that wait
+ * for an alarm count only once it is raised, and the cause has 40 % of the other points.
+ */
 final class NeutralTasks {
 
   static final String RECOVERY = "restore";
@@ -23,12 +29,32 @@ final class NeutralTasks {
   private static final int WITHIN_MS = TIME_MS / 2;
   private static final int ASKED_AFTER_MS = 3_000;
   private static final int HELD_MS = 3_000;
-  private static final int CAUSE_POINTS = 30;
-  private static final int OTHER_POINTS = 10;
+  private static final int ACKNOWLEDGE_WITHIN_MS = 60_000;
+  private static final int MITIGATE_WITHIN_MS = 120_000;
+
+  /** Longer than the calm between two waves of elections. */
+  private static final int MITIGATED_MS = 8_000;
+
+  private static final int ACKNOWLEDGE_POINTS = 5;
+
+  /** Without these, the pass mark is out of reach. */
+  private static final int MITIGATE_POINTS = 25;
+
+  private static final int CAUSE_POINTS = 20;
+  private static final int RECOVERY_POINTS = 20;
+  private static final int DATA_POINTS = 10;
 
   private NeutralTasks() {}
 
-  static ArrayNode of(Drill source, long seed) {
+  /**
+   * @param mitigation the text on what helps the clients at once; missing if nothing does
+   */
+  static ArrayNode of(Drill source, long seed, JsonNode mitigation) {
+    ArrayNode tasks = JsonMappers.ONE_LINE.createArrayNode().add(acknowledge());
+    if (!mitigation.isMissingNode()) {
+      tasks.add(mitigate(mitigation));
+    }
+
     ObjectNode cause = task("diagnose", CAUSE_POINTS, OnCallMsg.CAUSE_MET, OnCallMsg.CAUSE_NOT_MET);
     cause.set("cue", words(OnCallMsg.CAUSE).put("brokenMs", ASKED_AFTER_MS));
     cause.set("standard", standard("diagnose").put("withinMs", WITHIN_MS));
@@ -39,7 +65,7 @@ final class NeutralTasks {
     ObjectNode recover =
         task(
             RECOVERY,
-            OTHER_POINTS,
+            RECOVERY_POINTS,
             isRepairedByOthers ? OnCallMsg.RECOVER_BY_OTHERS : OnCallMsg.RECOVER_MET,
             OnCallMsg.RECOVER_NOT_MET);
     recover.set("cue", words(OnCallMsg.RECOVER).put("after", "diagnose"));
@@ -47,10 +73,44 @@ final class NeutralTasks {
         "standard", recovery(source, seed).put("heldMs", HELD_MS).put("withinMs", WITHIN_MS));
     recover.set("hints", hints(source, Standard::isRecovery));
 
-    ObjectNode data = task("data", OTHER_POINTS, OnCallMsg.DATA_MET, OnCallMsg.DATA_NOT_MET);
+    ObjectNode data = task("data", DATA_POINTS, OnCallMsg.DATA_MET, OnCallMsg.DATA_NOT_MET);
     data.set("cue", words(OnCallMsg.DATA).put("atMs", 0));
     data.set("standard", standard("keep-data"));
-    return JsonMappers.ONE_LINE.createArrayNode().add(cause).add(recover).add(data);
+    return tasks.add(cause).add(recover).add(data);
+  }
+
+  private static ObjectNode acknowledge() {
+    ObjectNode task =
+        task(
+            "acknowledge",
+            ACKNOWLEDGE_POINTS,
+            OnCallMsg.ACKNOWLEDGE_MET,
+            OnCallMsg.ACKNOWLEDGE_NOT_MET);
+    task.set("cue", cue(OnCallMsg.ACKNOWLEDGE, AlarmKind::isSymptom));
+    return task.set("standard", standard("acknowledge").put("withinMs", ACKNOWLEDGE_WITHIN_MS));
+  }
+
+  private static ObjectNode mitigate(JsonNode how) {
+    ObjectNode task =
+        task("mitigate", MITIGATE_POINTS, OnCallMsg.MITIGATE_MET, OnCallMsg.MITIGATE_MET);
+    task.set("notMet", how);
+    task.set(
+        "cue",
+        cue(
+            OnCallMsg.MITIGATE,
+            kind -> kind.isAboutClients() || kind == AlarmKind.LEADER_FLAPPING));
+    return task.set(
+        "standard",
+        standard("mitigate").put("heldMs", MITIGATED_MS).put("withinMs", MITIGATE_WITHIN_MS));
+  }
+
+  private static ObjectNode cue(OnCallMsg words, Predicate<AlarmKind> isTrigger) {
+    ObjectNode cue = words(words);
+    Stream.of(AlarmKind.values())
+        .filter(isTrigger)
+        .map(AlarmKind::id)
+        .forEach(cue.putArray("alarms")::add);
+    return cue;
   }
 
   /** The margin says nothing about a wrong value, a bad link or slow answers. */

@@ -112,7 +112,17 @@ public final class ServicePlot {
         y = next;
       }
     }
+    g.setFill(stallFill());
+    for (ServiceHistory.Stall stall : history.stalls()) {
+      double from = x(stall.fromMicros());
+      g.fillRect(from, top, Math.max(1, x(stall.toMicros()) - from), bottom - top);
+    }
     drawLoad(g, left, top, bottom);
+  }
+
+  /** Translucent, so that the outcomes of those requests show through. */
+  private Color stallFill() {
+    return palette.alarm().deriveColor(0, 1, 1, 0.35);
   }
 
   private void drawLoad(GraphicsContext g, double left, double top, double bottom) {
@@ -169,7 +179,7 @@ public final class ServicePlot {
           switch (mark.kind()) {
             case COMMAND, RESET -> palette.notice();
             case ALARM -> palette.riskText();
-            case POLICY -> palette.muted();
+            case LOOK, POLICY -> palette.muted();
           };
       Canvases.setTextStyle(g, bold, colour, TextAlignment.LEFT, VPos.CENTER);
       g.setStroke(colour);
@@ -211,7 +221,10 @@ public final class ServicePlot {
 
   /** Names the outcomes that occur. If there is too little room, the first ones are left out. */
   public void drawLegend(GraphicsContext g, double left, double right, double middle) {
-    List<Layer> named = layersIn(history.total());
+    List<Layer> named = new ArrayList<>(layersIn(history.total()));
+    if (!history.stalls().isEmpty()) {
+      named.add(new Layer(ClientsMsg.STALL, stallFill(), _ -> 0));
+    }
     while (!named.isEmpty() && legendWidth(named) > right - left) {
       named = named.subList(1, named.size());
     }

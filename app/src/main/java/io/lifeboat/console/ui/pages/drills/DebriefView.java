@@ -1,11 +1,14 @@
 package io.lifeboat.console.ui.pages.drills;
 
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.OnCallMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.debrief.Lesson;
@@ -67,6 +70,7 @@ public final class DebriefView extends BorderPane {
   private final TextArea solution = new TextArea();
   private final TabGroup details = new TabGroup("debrief");
   private final ScrollPane incidentTab = wrapInScrollPane(incident);
+  private final VBox evidence = Boxes.column("lesson");
   private final HBox lessons = new HBox();
   private final Label empty;
   private final VBox content;
@@ -96,6 +100,7 @@ public final class DebriefView extends BorderPane {
     score.getStyleClass().add("debrief-score");
     tasks.setId("debrief-tasks");
     effects.setId("debrief-effects");
+    evidence.setId("debrief-evidence");
     lessons.setId("debrief-lessons");
     empty = Labels.bound(i18n.bind(DrillMsg.DEBRIEF_EMPTY), "empty-words");
     empty.setId("debrief-empty");
@@ -138,7 +143,7 @@ public final class DebriefView extends BorderPane {
   private ScrollPane createResultTab() {
     VBox chart = Boxes.stretched(new VBox(4, clients, account));
     chart.setPrefWidth(720);
-    return wrapInScrollPane(Boxes.row("debrief-result", checklist, chart), lessons);
+    return wrapInScrollPane(Boxes.row("debrief-result", checklist, chart), evidence, lessons);
   }
 
   private static ScrollPane wrapInScrollPane(Node... parts) {
@@ -172,7 +177,15 @@ public final class DebriefView extends BorderPane {
     DrillScore sum = debrief.score();
     title.setText(debrief.drill().title().in(i18n.language()));
     Labels.showOrHide(trainees, i18n, TraineeNames.caption(sum.attendance()).orElse(null));
-    end.setText(i18n.text(DrillFormatter.endReason(sum.end())));
+    Text decision = debrief.reasons().decision();
+    end.setText(
+        i18n.text(
+            decision == null
+                ? DrillFormatter.endReason(sum.end())
+                : sum.end() == LogbookCommand.DrillEnd.DONE
+                    ? decision
+                    : Wording.joinSentences(decision, DrillFormatter.endReason(sum.end()))));
+    showEvidence(debrief.reasons().evidence());
     verdict.setText(i18n.text(DrillFormatter.verdict(sum)));
     Labels.setTroubled(verdict, !sum.passed());
     Labels.setTroubled(total, !sum.passed());
@@ -213,6 +226,12 @@ public final class DebriefView extends BorderPane {
     other.show(
         i18n, DrillMsg.OTHER, drawn ? DrillMsg.OTHER_MEANS : DrillMsg.OTHER_NOT_DRAWN, drawn);
     showNext();
+  }
+
+  private void showEvidence(List<Text> lines) {
+    evidence.getChildren().setAll(Labels.of(i18n.text(EvidenceMsg.HEADING), "lesson-heading"));
+    lines.forEach(line -> evidence.getChildren().add(Labels.of(i18n.text(line))));
+    Labels.setShown(evidence, !lines.isEmpty());
   }
 
   private void showSolution(List<String> lines) {

@@ -14,7 +14,6 @@ import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import java.util.Comparator;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -104,7 +103,7 @@ public final class DrillFrame extends HBox {
     leave.show(i18n, DrillMsg.LEAVE, DrillMsg.LEAVE_MEANS, true);
   }
 
-  /** The newest open task with a time limit, or the drill's phase. */
+  /** The most urgent open task with a time limit, or the drill's phase. */
   private String currentTask(DrillStatus status) {
     if (status.phase() == DrillStatus.Phase.RUNNING && status.outstanding().awaitsChecklist()) {
       return i18n.text(DrillMsg.FRAME_CHECKLIST);
@@ -119,7 +118,7 @@ public final class DrillFrame extends HBox {
     }
     return status.tasks().stream()
         .filter(each -> each.stage() == TaskState.Stage.OPEN && each.dueMicros() != null)
-        .max(Comparator.comparingLong(each -> Objects.requireNonNull(each.givenMicros())))
+        .min(TaskState.URGENT_FIRST)
         .map(
             each ->
                 i18n.text(

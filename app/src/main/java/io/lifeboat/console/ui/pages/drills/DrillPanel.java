@@ -24,7 +24,6 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +53,7 @@ public final class DrillPanel extends BorderPane {
   private final Label title = Labels.wrapping("panel-heading");
   private final Label story = Labels.wrapping();
   private final Label state = Labels.wrapping("drill-state");
+  private final Label otherTeam = Labels.wrapping("drill-state");
   private final Label tasksHead;
   private final VBox current = Boxes.column("drill-tasks");
   private final VBox tasks = Boxes.column("drill-tasks");
@@ -85,6 +85,7 @@ public final class DrillPanel extends BorderPane {
     story.setId("drill-story");
     state.setId("drill-state");
     tasks.setId("drill-tasks");
+    otherTeam.setId("drill-other-team");
     diagnosis = new DiagnosisForm(drills, i18n);
     given.setId("drill-diagnoses");
     finish = new ActionButton("drill-finish", this::askToFinish);
@@ -106,7 +107,17 @@ public final class DrillPanel extends BorderPane {
     }
     VBox content =
         Boxes.column(
-            "drill-content", current, name, title, story, terminal, rules, tasksHead, tasks, given);
+            "drill-content",
+            otherTeam,
+            current,
+            name,
+            title,
+            story,
+            terminal,
+            rules,
+            tasksHead,
+            tasks,
+            given);
     scroll = LiveScrollPane.vertical(content);
     scroll.setId("drill-scroll");
     setTop(state);
@@ -163,6 +174,8 @@ public final class DrillPanel extends BorderPane {
             && !confirmation.isVisible()
             && status != null
             && !status.choices().isEmpty());
+    Labels.showOrHide(
+        otherTeam, i18n, running && status != null ? status.outstanding().otherTeam() : null);
     Labels.setShown(terminal, status != null && status.workplace() != Workplace.CONSOLE);
     Labels.setShown(state, !running || watching); // A trainee has the clock above the page.
     name.show(!watching && (status == null ? waiting != null : status.phase() != Phase.OVER));
@@ -244,10 +257,7 @@ public final class DrillPanel extends BorderPane {
     // Open tasks come before the story, newest first, so that a new one is always visible.
     List<TaskCard> open =
         cardsOf(
-            status.tasks().stream()
-                .filter(task -> rank(task) == 0)
-                .sorted(
-                    Comparator.comparingLong(task -> -Objects.requireNonNull(task.givenMicros()))));
+            status.tasks().stream().filter(task -> rank(task) == 0).sorted(TaskState.URGENT_FIRST));
     List<TaskCard> others =
         cardsOf(
             status.tasks().stream()

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill;
 
+
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
@@ -34,9 +35,17 @@ import java.util.List;
 
 /** A drill by facts that are made up: three nodes, n1 leads term 1 and dies. */
 public final class DrillRun {
-  private final Facts facts = Facts.healthy(3);
+  private final Facts facts;
   private int commands;
   private int lastIndex = 30;
+
+  private DrillRun() {
+    this(Facts.healthy(3));
+  }
+
+  private DrillRun(Facts facts) {
+    this.facts = facts;
+  }
 
   /** A drill that asks for everything once. */
   public static String text() {
@@ -53,6 +62,18 @@ public final class DrillRun {
     run.facts.pause(2_000);
     run.script(new BeginDrill(name, seed, text));
     return run;
+  }
+
+  /** It has begun on a cluster that had reported these facts. */
+  public static DrillRun begunAfter(List<Fact> start, String text) {
+    DrillRun run = new DrillRun();
+    start.forEach(run::tell);
+    return run.pause(2_000).script(new BeginDrill("drill", 7, text));
+  }
+
+  public static DrillRun begunOnEtcd(String text) {
+    DrillRun run = new DrillRun(Facts.healthyEtcd(3));
+    return run.pause(2_000).script(new BeginDrill("drill", 7, text));
   }
 
   /** A user's drill, which lists the one command that may be needed. */
@@ -197,8 +218,12 @@ public final class DrillRun {
 
   /** As a trainee does it who knows his trade. */
   public static DrillRun model() {
-    return begun()
-        .cue("serve")
+    return begun().solved().end(DrillEnd.DONE);
+  }
+
+  /** The same play, up to its end. */
+  public DrillRun solved() {
+    return cue("serve")
         .cue("data")
         .pause(6_000)
         .leaderDies()
@@ -210,7 +235,6 @@ public final class DrillRun {
         .diagnosis(MalfunctionKind.LEADER_KILLED, 1)
         .cue("restore")
         .starts(1)
-        .calm(3)
-        .end(DrillEnd.DONE);
+        .calm(3);
   }
 }

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
 import io.lifeboat.console.application.training.drill.score.Checklist.State;
@@ -29,19 +30,33 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecordedVerdictsTest {
   @TempDir Path folder;
 
+  private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
+
   private DrillScore score(String name, UnaryOperator<String> change) throws IOException {
+    return read(name, change).score().orElseThrow();
+  }
+
+  private Debrief debrief(String name) throws IOException {
+    RecordedScore recorded = read(name, text -> text);
+    return Debrief.of(recorded.reducer(), recorded.scoredCourse().orElseThrow());
+  }
+
+  private RecordedScore read(String name, UnaryOperator<String> change) throws IOException {
     try (InputStream packed =
             RecordedVerdictsTest.class.getResourceAsStream("/played/" + name + ".lifeboat.gz");
         InputStream in = new GZIPInputStream(Objects.requireNonNull(packed))) {
       String text = change.apply(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-      return RecordedScore.of(Files.writeString(folder.resolve(name), text)).score().orElseThrow();
+      return RecordedScore.of(Files.writeString(folder.resolve(name), text));
     }
   }
 
   @ParameterizedTest
   @CsvSource({
     "nospace, a client did not read back what had been acknowledged",
-    "fourth-member, only 2 of 3 members work together"
+    "fourth-member, '“Kill n1” took a working node away while another was out, so that no" + " further failure was tolerated'",
+    "paper-over, the state of n2 was wrong and has not been replaced; only its symptom is gone",
+    "margin-spent, '“Restart n1” took a working node away while another was out, so that no"
+        + " further failure was tolerated'"
   })
   void harmfulPlayFailsDespiteItsPoints(String name, String reason) throws IOException {
     DrillScore score = score(name, text -> text);
@@ -49,6 +64,68 @@ class RecordedVerdictsTest {
     assertThat(score.percent()).isGreaterThan(score.passPercent());
     assertThat(Messages.strict(Language.ENGLISH).format(DrillFormatter.verdict(score)))
         .isEqualTo("Not passed: " + reason + ".");
+  }
+
+  @Test
+  void debriefNamesActionThatRiskedData() throws IOException {
+    Debrief debrief = debrief("fatal-action-allowed");
+
+    assertThat(ENGLISH.format(DrillFormatter.verdict(debrief.score())))
+        .contains("“Remove n2” put acknowledged data at risk", "the data of n1 was wrong");
+    assertThat(ENGLISH.format(debrief.reasons().decision()))
+        .isEqualTo("It was decided at 0:28, by “Remove n2”.");
+    assertThat(ENGLISH.format(debrief.effects().getLast().worth())).contains("The data is whole");
+  }
+
+  @Test
+  void chartShowsWriteOfSameValue() throws IOException {
+    assertThat(debrief("paper-over").chartMarks())
+        .map(mark -> ENGLISH.format(mark.label()))
+        .contains("drill/price was written again");
+assertThat(ENGLISH.format(debrief("paper-over").reasons().decision())).isEqualTo("At 0:22, drill/price was written again, which hid the damage.");
+  }
+
+  @Test
+  void newDatabaseRepairsOverwrittenMember() throws IOException {
+    DrillScore score =
+        score(
+            "paper-over",
+            text ->
+                text.replaceFirst(
+                    "\"kind\":\"store-measured\",\"node\":\"n2\",[^}]*\"compacted\":540",
+                    "\"kind\":\"store-discarded\",\"node\":\"n2\""));
+
+    assertThat(score.passed()).isTrue();
+  }
+
+  @Test
+  void chartShowsStallsThatEndedInAnswers() throws IOException {
+    Debrief debrief = debrief("chart-hides-outage");
+
+    assertThat(debrief.score().points()).as("by the tasks stored in it").isEqualTo(49);
+    assertThat(debrief.clients().stalls()).hasSizeGreaterThan(20);
+    assertThat(ENGLISH.format(debrief.account().getLast()))
+        .isEqualTo("For 32.8 s in all, no request was answered.");
+  }
+
+  @Test
+  void objectionAndEvidenceSayWhatLinksShowed() throws IOException {
+    Debrief debrief = debrief("chart-hides-outage");
+
+    assertThat(debrief.seen())
+        .map(mark -> ENGLISH.format(mark.words()))
+        .anyMatch(words -> words.contains("losses only on the way to n1"));
+    assertThat(debrief.reasons().evidence())
+        .map(ENGLISH::format)
+        .hasSize(2)
+        .allMatch(
+            line -> line.matches(".*Links showed these losses: \\d+ % from n[23] to n1\\..*"));
+  }
+
+  @Test
+  void evidenceSaysWhatNothingShowed() throws IOException {
+    assertThat(ENGLISH.format(debrief("margin-spent").reasons().evidence().getFirst()))
+        .contains("new connections are not accepted", "that was not asked");
   }
 
   @Test

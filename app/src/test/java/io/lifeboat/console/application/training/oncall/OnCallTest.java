@@ -2,14 +2,28 @@ package io.lifeboat.console.application.training.oncall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.classroom.ClassFormatter;
 import io.lifeboat.console.application.classroom.ClassPlan;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.DrillRun;
+import io.lifeboat.console.application.training.drill.file.Cue;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.file.Malfunction;
+import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.play.DrillHistory;
+import io.lifeboat.console.application.training.drill.play.Outstanding;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.IncidentParser;
 import java.util.ArrayList;
@@ -18,6 +32,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OnCallTest {
 
@@ -39,6 +55,7 @@ class OnCallTest {
               drawn.titleWhilePlayed(),
               drawn.limits(),
               drawn.tasks().stream()
+                  .filter(task -> !(task.standard() instanceof Standard.Mitigate))
                   .map(task -> List.of(task.cue(), task.points(), task.withinMs()))
                   .toList()));
       assertThat(drawn.story().english()).doesNotContainPattern("n[1-9]");
@@ -47,6 +64,60 @@ class OnCallTest {
           .isEqualTo(source.isIncident());
     }
     assertThat(looks).hasSize(1);
+  }
+
+  @Test
+  void causeHasAtMostFortyPercentOfPointsThatAlwaysCount() {
+    for (Drill source : OnCall.sources()) {
+      List<DrillTask> certain =
+          CaseWriter.write(source, 3).tasks().stream()
+              .filter(task -> !(task.cue().when() instanceof Cue.Raised))
+              .toList();
+      int cause =
+          certain.stream()
+              .filter(task -> task.standard().asksForCause())
+              .mapToInt(DrillTask::points)
+              .sum();
+
+      assertThat(100 * cause)
+          .isPositive()
+          .isLessThanOrEqualTo(40 * certain.stream().mapToInt(DrillTask::points).sum());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 100", "false, 68"})
+  void waitingForOtherTeamDoesNotPassWhereMitigationExists(boolean mitigates, int percent) {
+    Drill drill = CaseWriter.write(BuiltInIncidents.load("half-dead-switch").drill(), 3);
+    DrillRun run = DrillRun.begun(drill.id(), drill.text(), 3).cue("data");
+    for (int end = 2; end <= 3; end++) {
+      run.script(
+          new LogbookCommand.BeginMalfunction("link-cut", List.of(NodeId.of(1), NodeId.of(end))));
+    }
+    run.tell(new Fact.ServiceUnavailable(run.records().getLast().atMicros()))
+        .calm(4)
+        .cue("acknowledge")
+        .cue("mitigate")
+        .cue("diagnose")
+        .acknowledgeAll()
+        .diagnosis(MalfunctionKind.LINK_CUT, 1, 2)
+        .diagnosis(MalfunctionKind.LINK_CUT, 1, 3)
+        .cue("restore");
+    assertThat(Outstanding.seenBy(run.fold().traineeState(), run.course(), false).otherTeam())
+        .isEqualTo(Text.of(DrillMsg.TEAM_CALLED, 60L));
+
+    if (mitigates) {
+      run.trainee(new SwitchCommand.SetSwitch(SwitchName.PRE_VOTE, true));
+    }
+    DrillScore score =
+        run.calm(mitigates ? 1 : 61)
+            .tell(new Fact.ServiceAvailable(1))
+            .calm(10)
+            .end(LogbookCommand.DrillEnd.DONE)
+            .score();
+
+    assertThat(score.percent()).isEqualTo(percent);
+    assertThat(score.passed()).isEqualTo(mitigates);
   }
 
   @Test

@@ -3,12 +3,14 @@ package io.lifeboat.console.application.training.drill.debrief;
 import io.lifeboat.cluster.account.AccountSummary;
 import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.state.alarm.Pauses;
 import io.lifeboat.console.application.state.clients.ServiceHistory;
@@ -56,6 +58,7 @@ import org.jspecify.annotations.Nullable;
 public record Debrief(
     Drill drill,
     DrillScore score,
+    Reasons reasons,
     long fromMicros,
     long toMicros,
     Holds holds,
@@ -147,23 +150,38 @@ public record Debrief(
     Long ended = progress.time().endMicros();
     long to = ended == null ? progress.time().nowMicros() : ended;
     Requests due = requestsOnTheClock(reducer.actualState().client().account(), progress, to);
+    DrillScore score = ScoreCalculator.of(progress);
     return new Debrief(
         progress.drill(),
-        ScoreCalculator.of(progress),
+        score,
+        Reasons.of(progress, score),
         progress.time().begunMicros(),
         to,
         progress.time().holds(),
-        seen(reducer, progress, to),
+        seen(reducer, progress, score, to),
         truth(reducer, progress, to),
         clients(reducer.traineeState(), progress, to),
-        due.counts().ended() == 0 ? List.of() : AccountFormatter.sentences(AccountSummary.of(due)),
+        account(due, progress, score),
         progress.tasks(),
-        effects(reducer.actualState(), progress),
+        effects(reducer.actualState(), progress, score),
         progress.data().store().changes().stream()
             .map(change -> describe(change, progress))
             .toList(),
         EngineAdapters.of(reducer.actualState())
             .forInstalledVersion(progress.drill().solution(), reducer.actualState()));
+  }
+
+  /** Requests that wait through a stall are served in the end, so their share hides it. */
+  private static List<Text> account(Requests due, DrillProgress progress, DrillScore score) {
+    if (due.counts().ended() == 0) {
+      return List.of();
+    }
+    List<Text> sentences = new ArrayList<>(AccountFormatter.sentences(AccountSummary.of(due)));
+    long unserved = score.times().unservedMicros();
+    if (unserved >= RecentService.OVERDUE_MICROS && !progress.drill().isAboutOverload()) {
+      sentences.add(Text.of(DrillMsg.STALLED, unserved / 1e6));
+    }
+    return sentences;
   }
 
   /** Like the chart and the times, the figures leave out a hold. */
@@ -183,8 +201,30 @@ public record Debrief(
     Stream<ServiceMark> changes =
         progress.data().store().changes().stream()
             .map(each -> new ServiceMark(each.atMicros(), ServiceMark.Kind.COMMAND, each.words()));
+    Stream<ServiceMark> requests =
+        progress.response().actions().stream()
+            .filter(
+                each ->
+                    each.worth() == TraineeAction.Rating.LOOKED
+                        || each.command() instanceof OperatorCommand.ClientWrite)
+            .filter(each -> each.worth() != TraineeAction.Rating.REFUSED)
+            .map(
+                each ->
+                    new ServiceMark(
+                        each.atMicros(),
+                        each.command() instanceof OperatorCommand.ClientWrite
+                            ? ServiceMark.Kind.COMMAND
+                            : ServiceMark.Kind.LOOK,
+                        ScoreCalculator.name(each)));
     return new ServiceHistory(
-        seen.fromMicros(), to, seen.bars(), Stream.concat(seen.marks().stream(), changes).toList());
+        seen.fromMicros(),
+        to,
+        seen.bars(),
+        seen.stalls(),
+        Stream.of(seen.marks().stream(), changes, requests)
+            .flatMap(marks -> marks)
+            .sorted(Comparator.comparing(ServiceMark::kind))
+            .toList());
   }
 
   private static Text describe(ObservedStore.Change change, DrillProgress progress) {
@@ -195,7 +235,8 @@ public record Debrief(
 
   // What the trainee saw
 
-  private static List<Mark> seen(DrillReducer reducer, DrillProgress progress, long to) {
+  private static List<Mark> seen(
+      DrillReducer reducer, DrillProgress progress, DrillScore score, long to) {
     List<Mark> marks = new ArrayList<>();
     for (AlarmTransition each : reducer.traineeState().alarms().history()) {
       boolean within = each.atMicros() >= progress.time().begunMicros() && each.atMicros() <= to;
@@ -226,7 +267,7 @@ public record Debrief(
     }
     for (TraineeAction each : progress.response().actions()) {
       Text label = Text.of(DrillMsg.MARK_ACTION, DrillFormatter.action(each));
-      marks.add(new Mark(each.atMicros(), Seen.ACTION, label, isBeneficial(each)));
+      marks.add(new Mark(each.atMicros(), Seen.ACTION, label, isBeneficial(each, score)));
     }
     for (Pauses.Pause hold : progress.time().holds().all()) {
       long from = Math.max(hold.fromMicros(), progress.time().begunMicros());
@@ -240,12 +281,12 @@ public record Debrief(
   }
 
   /** Null when the action is neither good nor bad. */
-  public static @Nullable Boolean isBeneficial(TraineeAction action) {
-    if (action.endangered()) {
+  public static @Nullable Boolean isBeneficial(TraineeAction action, DrillScore score) {
+    if (action.endangered() || score.checklist().spoiledBy(action.id()).isPresent()) {
       return false;
     }
     return switch (action.worth()) {
-      case NEEDED -> true;
+      case NEEDED, MITIGATION -> true;
       case UNNECESSARY, SAFETY_LEVER -> false;
       case LOOKED, REFUSED -> null;
     };
@@ -295,7 +336,8 @@ public record Debrief(
 
   // The effects of actions
 
-  private static List<Effect> effects(ConsoleState truth, DrillProgress progress) {
+  private static List<Effect> effects(
+      ConsoleState truth, DrillProgress progress, DrillScore score) {
     List<Effect> effects = new ArrayList<>();
     for (TraineeAction action : progress.response().actions()) {
       List<Text> consequences =
@@ -310,16 +352,21 @@ public record Debrief(
       if (action.outcome() instanceof Outcome.Fail fail) {
         consequences = List.of(Text.of(DrillMsg.TASK_LINE, Phrases.toText(fail.explanation())));
       }
-      effects.add(new Effect(DrillFormatter.action(action), describeRating(action), consequences));
+      effects.add(
+          new Effect(DrillFormatter.action(action), describeRating(action, score), consequences));
     }
     return effects;
   }
 
   /** How the action counts, as the end of a sentence. */
-  public static Text describeRating(TraineeAction action) {
+  public static Text describeRating(TraineeAction action, DrillScore score) {
     if (action.endangered()) {
       return Text.of(DrillMsg.WORTH_ENDANGERED);
     }
-    return RATINGS.text(action.worth());
+    return score
+        .checklist()
+        .spoiledBy(action.id())
+        .map(item -> Text.of(DrillMsg.WORTH_SPOILED, item.title()))
+        .orElseGet(() -> RATINGS.text(action.worth()));
   }
 }

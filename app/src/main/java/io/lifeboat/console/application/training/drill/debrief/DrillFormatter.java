@@ -136,6 +136,8 @@ public final class DrillFormatter {
       case Standard.QueueShort queue ->
           Text.of(DrillMsg.STANDARD_QUEUE, queue.heldMs() / MS_PER_SECOND, within);
       case Standard.Level _ -> Text.of(DrillMsg.STANDARD_LEVEL, within);
+      case Standard.Mitigate mitigate ->
+          Text.of(DrillMsg.STANDARD_MITIGATE, mitigate.heldMs() / MS_PER_SECOND, within);
       case Standard.Restore restore ->
           Text.of(DrillMsg.STANDARD_RESTORE, restore.heldMs() / MS_PER_SECOND, within);
       case Standard.NodesRunning running ->

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Reads drill files strictly. An error is reported with file, line, column and what was expected;
@@ -53,6 +54,8 @@ public final class DrillParser {
   private static final Property<Shape.Obj> STORY = BilingualText.property("story", MAX_TEXT_CHARS);
   public static final Property<Shape.Obj> COMPLAINT =
       BilingualText.property("complaint", MAX_TEXT_CHARS).optional();
+  public static final Property<Shape.Obj> MITIGATION =
+      BilingualText.property("mitigation", MAX_TEXT_CHARS).optional();
   private static final Property<Shape.Words<Concealment>> CONCEAL =
       Property.constant("conceal", Concealment.NOTHING);
   public static final Property<Shape.Obj> CLUSTER =
@@ -123,6 +126,7 @@ public final class DrillParser {
           TITLE,
           STORY,
           COMPLAINT,
+          MITIGATION,
           CONCEAL,
           CLUSTER,
           PREPARATION,
@@ -186,9 +190,9 @@ public final class DrillParser {
     Difficulty grade = file.word(GRADE);
     BilingualText title = BilingualText.read(file, TITLE);
     BilingualText story = BilingualText.read(file, STORY);
-    if (file.has(COMPLAINT)) {
-      BilingualText.read(file, COMPLAINT);
-    }
+    Stream.of(COMPLAINT, MITIGATION)
+        .filter(file::has)
+        .forEach(field -> BilingualText.read(file, field));
     InitialCluster initialCluster = readCluster(file.object(CLUSTER));
     Limits limits = readLimits(file.object(LIMITS));
     List<Step> preparation =

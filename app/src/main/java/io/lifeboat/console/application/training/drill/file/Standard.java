@@ -100,6 +100,12 @@ public sealed interface Standard {
   /** The service is available for some time. */
   record Restore(long heldMs) implements Timed {}
 
+  /**
+   * After an action of the trainee, and before another team has mended the fault, clients get their
+   * answers without stalls.
+   */
+  record Mitigate(long heldMs) implements Timed {}
+
   /** Every member runs and takes part for some time. */
   record NodesRunning(long heldMs) implements Timed {}
 

@@ -90,6 +90,7 @@ final class StandardReader {
     add(kinds, "read-value", KEY, VALUE, WITHIN);
     add(kinds, "level", LEVELS, WITHIN);
     add(kinds, "queue-short", HELD, WITHIN);
+    add(kinds, "mitigate", HELD, WITHIN);
     add(kinds, "restore-service", HELD, WITHIN);
     add(kinds, "nodes-running", HELD, WITHIN);
     add(kinds, "margin", LEAST, HELD, WITHIN);
@@ -129,6 +130,7 @@ final class StandardReader {
       case "read-value" -> new Standard.ReadValue(fields.text(KEY), fields.text(VALUE));
       case "level" -> new Standard.Level(Set.copyOf(fields.words(LEVELS)));
       case "queue-short" -> new Standard.QueueShort(heldMs);
+      case "mitigate" -> new Standard.Mitigate(heldMs);
       case "restore-service" -> new Standard.Restore(heldMs);
       case "nodes-running" -> new Standard.NodesRunning(heldMs);
       case "margin" -> new Standard.Margin((int) fields.wholeNumber(LEAST), heldMs);

@@ -369,6 +369,13 @@ final class DrillDirector {
     return ScoreCalculator.awaitsChecklist(progress) ? null : DrillEnd.DONE;
   }
 
+  private static boolean isOnlyAlarmMissing(List<TaskState> asked) {
+    return asked.stream().anyMatch(task -> task.stage().isOver())
+        && asked.stream()
+            .allMatch(
+                task -> task.stage().isOver() || task.task().cue().when() instanceof Cue.Raised);
+  }
+
   private boolean isDone(DrillProgress progress, long now) {
     List<TaskState> asked =
         progress.tasks().stream()
@@ -392,6 +399,9 @@ final class DrillDirector {
       since = now;
       quietSince = since;
     }
-    return allOver || progress.time().holds().elapsedMicros(since, now) >= UNCUED_MICROS;
+    // On call, every case has the task to acknowledge, also those that raise no alarm.
+    return allOver
+        || (drill.isOnCall() && isOnlyAlarmMissing(asked))
+        || progress.time().holds().elapsedMicros(since, now) >= UNCUED_MICROS;
   }
 }

@@ -276,7 +276,10 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   /** A busy machine may fail a prepared write, and a malfunction would then find no value. */
   private CommandId submit(Command command, int retries) {
     unanswered.incrementAndGet();
-    Submission submission = cluster.submit(command, Actor.SCRIPT);
+    // The actor tells an instructor's hold from the trainee's pause, which a class forbids.
+    boolean isInstructors = command instanceof LogbookCommand.Hold && !clock.mayPause();
+    Submission submission =
+        cluster.submit(command, isInstructors ? Actor.INSTRUCTOR : Actor.SCRIPT);
     submission
         .outcome()
         .whenComplete(

@@ -5,20 +5,25 @@ import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.OtherTeam;
 import io.lifeboat.console.application.training.drill.score.TaskConditions;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a running drill waits for, as far as the trainee may know.
  *
  * @param byTask what open tasks lack, by their ids
  * @param awaitsChecklist whether the tasks are over, and only the checklist keeps the drill running
+ * @param otherTeam what the team does that a diagnosis has called; null if none was
  */
-public record Outstanding(Map<String, Text> byTask, boolean awaitsChecklist) {
-  static final Outstanding NOTHING = new Outstanding(Map.of(), false);
+public record Outstanding(
+    Map<String, Text> byTask, boolean awaitsChecklist, @Nullable Text otherTeam) {
+  static final Outstanding NOTHING = new Outstanding(Map.of(), false, null);
 
   public Outstanding {
     byTask = Map.copyOf(byTask);
@@ -37,7 +42,17 @@ public record Outstanding(Map<String, Text> byTask, boolean awaitsChecklist) {
             .ifPresent(missing -> byTask.put(task.task().id(), missing));
       }
     }
-    return new Outstanding(byTask, awaitsChecklist);
+    return new Outstanding(byTask, awaitsChecklist, describeOtherTeam(progress));
+  }
+
+  private static @Nullable Text describeOtherTeam(DrillProgress progress) {
+    OptionalLong left = OtherTeam.remainingMicros(progress);
+    if (left.isEmpty()) {
+      return null;
+    }
+    return left.getAsLong() == 0
+        ? Text.of(DrillMsg.TEAM_DONE)
+        : Text.of(DrillMsg.TEAM_CALLED, Math.ceilDiv(left.getAsLong(), 1_000_000));
   }
 
   /** Takes no state, so that it cannot reveal a hidden fault. */

@@ -1,16 +1,21 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LoggedCommand;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.RecentService;
+import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.training.drill.file.CommandNames;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
@@ -47,12 +52,17 @@ final class ActionRater {
   private static final Set<String> SETTINGS =
       Set.of("switch", "force-switch", "choose-level", "set-tolerance", "workload");
 
+  private static final int FAILING_PERCENT = 50;
+
   private ActionRater() {}
 
   static Rating rate(Command command, DrillProgress progress, ConsoleState state) {
     Drill drill = progress.drill();
     if (command instanceof NemesisCommand.HealAll) {
       return Rating.SAFETY_LEVER;
+    }
+    if (stopsWrites(command) && wereFailing(state)) {
+      return Rating.MITIGATION;
     }
     if (drill.isDataDestroyedBy(command) || (drill.isAboutOverload() && stopsWrites(command))) {
       return Rating.UNNECESSARY;
@@ -67,6 +77,51 @@ final class ActionRater {
     return isAllowed || isExpected(command, progress) || undoesOwnAction(command, progress)
         ? Rating.NEEDED
         : Rating.UNNECESSARY;
+  }
+
+  /** Whether most requests get no answer, and the critical ones fare no better. */
+  private static boolean wereFailing(ConsoleState state) {
+    RecentService recent = RecentService.of(state);
+    RecentService critical = recent.only(RequestPriority.CRITICAL);
+    return WriteRefusal.of(state).isEmpty()
+        && recent.servedPercent() < FAILING_PERCENT
+        && (critical.judged() == 0 || critical.servedPercent() < FAILING_PERCENT);
+  }
+
+  /** A node whose own process, data or disk is at fault is not one that works. */
+  static boolean spendsMargin(Command command, DrillProgress progress, ConsoleState state) {
+    Topology topology = state.topology();
+    NodeId leader = state.service().leader();
+    Set<NodeId> working = topology.workingGroup(leader);
+    return working.size() < topology.voters().size()
+        && !progress.drill().asksFor(command)
+        && progress.protectsQuorum()
+        && CommandNames.targets(command).stream()
+            .filter(
+                node ->
+                    working.contains(node)
+                        && !needsRepair(node, progress, state)
+                        && !isAtFault(node, progress))
+            .map(node -> without(node, command, topology).margin(leader))
+            .anyMatch(left -> left <= 0 && left < topology.margin(leader));
+  }
+
+  private static Topology without(NodeId node, Command command, Topology topology) {
+    return switch (CommandKind.of(command).description().effect()) {
+      case STOPS_NODE, PAUSES_NODE, ISOLATES_NODE -> topology.withoutRunning(node);
+      case NONE, STARTS_NODE, CUTS_LINKS ->
+          command instanceof OperatorCommand.RemoveNode ? topology.withoutMember(node) : topology;
+    };
+  }
+
+  private static boolean isAtFault(NodeId node, DrillProgress progress) {
+    return progress.malfunctions().stream()
+        .anyMatch(
+            each ->
+                each.kind().family() == MalfunctionKind.Family.DISK
+                    && each.kind().isNodeSpecific()
+                    && !each.kind().isDamage()
+                    && each.nodes().contains(node));
   }
 
   /** Whether the command takes away something that works. */

@@ -7,14 +7,17 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.RecentService;
+import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.CommandNames;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.score.Checklist.Finding;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
 import io.lifeboat.console.application.training.drill.score.TraineeAction.Rating;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,15 +25,36 @@ import org.jspecify.annotations.Nullable;
  * An outage that the trainee caused and the cure did not need. It is attributed by what took the
  * service away, so a stall that merely follows an action is not the trainee's.
  *
+ * @param action null for a command in a terminal
+ * @param sinceMicros its start; for a mitigation, the moment at which that had worked
  * @param toleratedMicros clients only wait through an interruption that is shorter
  */
 record CausedOutage(
-    Text cause, long sinceMicros, long lengthMicros, long toleratedMicros, boolean isOver) {
+    @Nullable TraineeAction action,
+    long sinceMicros,
+    long lengthMicros,
+    long toleratedMicros,
+    boolean isOver) {
   /** An election takes longer than this, so killing a healthy leader always counts. */
   private static final long KILL_TOLERATED_MICROS = 250_000;
 
+  private static final long MITIGATION_TOLERATED_MICROS = 30_000_000;
+
   boolean counts() {
     return lengthMicros >= toleratedMicros;
+  }
+
+  Finding toFinding() {
+    Finding failed =
+        Finding.failed(
+            isMitigation() ? ChecklistMsg.MITIGATION_TOO_LONG : ChecklistMsg.OUTAGE_CAUSED,
+            action == null ? Text.of(ChecklistMsg.BY_TERMINAL) : action.quoted(),
+            lengthMicros / 1e6);
+    return action == null ? failed : failed.causedBy(List.of(action));
+  }
+
+  private boolean isMitigation() {
+    return action != null && action.worth() == Rating.MITIGATION;
   }
 
   /** The first outage that counts, or else one that has just begun; null if there is neither. */
@@ -43,14 +67,29 @@ record CausedOutage(
     if (known == null) {
       return isServing ? null : find(progress, transition).orElse(null);
     }
+    ConsoleState now = transition.after();
+    boolean isStillNeeded = known.isMitigation() && !known.counts() && !hasDrained(now);
+    long since = isStillNeeded ? transition.at() : known.sinceMicros;
     CausedOutage next =
         new CausedOutage(
-            known.cause,
-            known.sinceMicros,
-            progress.time().runningMicros(known.sinceMicros, transition.at()),
+            known.action,
+            since,
+            progress.time().runningMicros(since, transition.at()),
             known.toleratedMicros,
-            isServing && transition.after().service().downSinceMicros() == null);
+            known.isMitigation()
+                ? now.service().leaderReady() && !isRefusedByOperator(now)
+                : isServing && now.service().downSinceMicros() == null);
     return next.isOver && !next.counts() ? null : next;
+  }
+
+  /** Whether the cluster could serve again, and has worked off the requests that waited. */
+  private static boolean hasDrained(ConsoleState state) {
+    return state.service().leaderReady()
+        && TrafficSummary.of(state).filter(traffic -> traffic.queueShare() >= 0.5).isEmpty();
+  }
+
+  private static boolean isRefusedByOperator(ConsoleState state) {
+    return WriteRefusal.of(state).equals(Optional.of(WriteRefusal.OPERATOR));
   }
 
   private static boolean isServing(DrillProgress progress, ConsoleState state) {
@@ -63,32 +102,30 @@ record CausedOutage(
   private static Optional<CausedOutage> find(DrillProgress progress, Transition transition) {
     if (isCausedFromOutside(progress, transition)) {
       return Optional.of(
-          new CausedOutage(
-              Text.of(ChecklistMsg.BY_TERMINAL),
-              transition.at(),
-              0,
-              RecentService.OVERDUE_MICROS,
-              false));
+          new CausedOutage(null, transition.at(), 0, RecentService.OVERDUE_MICROS, false));
     }
     return progress.response().actions().reversed().stream()
         .filter(action -> action.isChange() && !progress.drill().asksFor(action.command()))
         .filter(
             action ->
                 costsQuorum(action, progress, transition)
+                    || (action.worth() == Rating.MITIGATION
+                        && turnsClientsAway(action, progress, transition))
                     || (action.worth() == Rating.UNNECESSARY
                         && (costsLeader(action, progress, transition)
                             || turnsClientsAway(action, progress, transition))))
         .findFirst()
         .map(
-            action ->
-                new CausedOutage(
-                    Text.of(ChecklistMsg.BY_ACTION, ScoreCalculator.name(action)),
-                    transition.at(),
-                    0,
-                    action.command() instanceof NemesisCommand.KillNode
-                        ? KILL_TOLERATED_MICROS
-                        : RecentService.OVERDUE_MICROS,
-                    false));
+            action -> new CausedOutage(action, transition.at(), 0, toleratedMicros(action), false));
+  }
+
+  private static long toleratedMicros(TraineeAction action) {
+    if (action.worth() == Rating.MITIGATION) {
+      return MITIGATION_TOLERATED_MICROS;
+    }
+    return action.command() instanceof NemesisCommand.KillNode
+        ? KILL_TOLERATED_MICROS
+        : RecentService.OVERDUE_MICROS;
   }
 
   private static boolean isCausedFromOutside(DrillProgress progress, Transition transition) {
@@ -178,7 +215,6 @@ record CausedOutage(
       TraineeAction action, DrillProgress progress, Transition transition) {
     return action.command() instanceof OperatorCommand.SetWorkload
         ? ServiceCheck.isLoadOff(progress, transition.after())
-        : ActionRater.stopsWrites(action.command())
-            && WriteRefusal.of(transition.after()).equals(Optional.of(WriteRefusal.OPERATOR));
+        : ActionRater.stopsWrites(action.command()) && isRefusedByOperator(transition.after());
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.KeysByName;
@@ -28,6 +29,7 @@ public record Checklist(List<Item> items) {
     SERVICE,
     DATA,
     MARGIN,
+    PROTECTIONS,
     CAUSE
   }
 
@@ -56,15 +58,24 @@ public record Checklist(List<Item> items) {
    * One line of the list.
    *
    * @param detail the evidence, or what is missing, as a part of a sentence
+   * @param culprits the trainee's commands that keep it from holding, as far as that is known
    */
-  public record Item(Kind kind, Text title, State state, Text detail) {
+  public record Item(Kind kind, Text title, State state, Text detail, List<CommandId> culprits) {
     public Text describe() {
       return Text.of(ChecklistMsg.LINE, title, state.label(), detail);
     }
   }
 
   /** The result of one check. */
-  record Finding(State state, Text detail) {
+  record Finding(State state, Text detail, List<CommandId> culprits) {
+    Finding(State state, Text detail) {
+      this(state, detail, List.of());
+    }
+
+    Finding causedBy(List<TraineeAction> actions) {
+      return new Finding(state, detail, actions.stream().map(TraineeAction::id).toList());
+    }
+
     static Finding met(MessageKey detail, Object... arguments) {
       return new Finding(State.MET, Text.of(detail, arguments));
     }
@@ -86,7 +97,7 @@ public record Checklist(List<Item> items) {
     }
 
     Item as(Kind kind, Text title) {
-      return new Item(kind, title, state, detail);
+      return new Item(kind, title, state, detail, culprits);
     }
   }
 
@@ -109,6 +120,8 @@ public record Checklist(List<Item> items) {
                 data.as(Kind.DATA, Text.of(ChecklistMsg.DATA)),
                 margin.as(
                     Kind.MARGIN, Text.of(ChecklistMsg.MARGIN, progress.left().wantedMargin())),
+                ProtectionsCheck.of(progress)
+                    .as(Kind.PROTECTIONS, Text.of(ChecklistMsg.PROTECTIONS)),
                 cause.as(Kind.CAUSE, Text.of(ChecklistMsg.CAUSE)))
             .filter(item -> item.kind != Kind.CAUSE || progress.drill().asksForCause())
             .toList());
@@ -144,7 +157,7 @@ public record Checklist(List<Item> items) {
     return Stream.of(
             ServiceCheck.ofPresent(progress, actual),
             DataCheck.of(progress),
-            MarginCheck.of(progress, actual))
+            MarginCheck.ofPresent(progress, actual))
         .allMatch(finding -> finding.state.allowsPass());
   }
 
@@ -157,6 +170,11 @@ public record Checklist(List<Item> items) {
     return items.stream()
         .filter(item -> !item.state.allowsPass())
         .sorted(Comparator.comparing(item -> item.state != State.FAILED));
+  }
+
+  /** The item that this command keeps from holding. */
+  public Optional<Item> spoiledBy(CommandId action) {
+    return unmet().filter(item -> item.culprits.contains(action)).findFirst();
   }
 
   /** Why the list does not hold. */

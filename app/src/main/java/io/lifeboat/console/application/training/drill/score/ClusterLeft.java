@@ -3,12 +3,14 @@ package io.lifeboat.console.application.training.drill.score;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.Goals;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,17 +19,19 @@ import org.jspecify.annotations.Nullable;
  * @param goals null if it need only be no worse than the malfunctions left it
  * @param struckMargin the margin at the start, less what was not taken by the trainee's own choice
  * @param agreedMicros when a comparison last found all voters equal, or null
+ * @param shelved the alarms that the trainee has shelved
  */
 record ClusterLeft(
+    ConsoleState start,
     ConsoleState state,
     @Nullable Goals goals,
-    int startMargin,
     int struckMargin,
-    @Nullable Long agreedMicros) {
+    @Nullable Long agreedMicros,
+    List<AlarmLine> shelved) {
   static ClusterLeft atStart(Drill drill, ConsoleState state) {
     int margin = state.service().margin();
     Goals goals = drill.goals() == null ? BuiltInDrills.presentGoalsOf(drill) : drill.goals();
-    return new ClusterLeft(state, goals, margin, margin, null);
+    return new ClusterLeft(state, state, goals, margin, null, List.of());
   }
 
   ClusterLeft next(DrillProgress progress, Transition transition) {
@@ -38,11 +42,12 @@ record ClusterLeft(
         transition.record().fact() instanceof Fact.ReplicasAgree f
             && f.nodes().containsAll(transition.after().members().voters());
     return new ClusterLeft(
+        start,
         transition.after(),
         goals,
-        startMargin,
         isStruck ? Math.max(margin, struckMargin - lost) : struckMargin,
-        agree ? (Long) transition.at() : agreedMicros);
+        agree ? (Long) transition.at() : agreedMicros,
+        transition.traineeBefore().alarms().shelved());
   }
 
   /** A change of members names no cause, so a command that is in progress counts too. */
@@ -62,7 +67,15 @@ record ClusterLeft(
 
   int wantedMargin() {
     Integer declared = goals == null ? null : goals.tolerates();
-    return declared == null ? startMargin : declared;
+    return declared == null ? start.service().margin() : declared;
+  }
+
+  /** Whether clients ask for more than the cluster can serve, even without their retries. */
+  boolean isOverloaded() {
+    return state
+        .overload()
+        .map(load -> load.factor() >= 1)
+        .orElse(state.ledger().overload().isPresent());
   }
 
   /** Leaves out the state, which is large. */

@@ -14,6 +14,7 @@ import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillPr
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks that what was stored and acknowledged is still there, on every member. */
 final class DataCheck {
@@ -56,12 +57,24 @@ final class DataCheck {
   /** What was destroyed, or else that data was at risk. */
   static Text describeHarm(DrillProgress progress) {
     Text loss = progress.data().values().loss();
-    return loss == null ? Text.of(DrillMsg.FAILED_DATA_AT_RISK) : loss;
+    if (loss != null) {
+      return loss;
+    }
+    TraineeAction action = progress.data().riskedBy();
+    List<NodeId> damaged = progress.data().copies().damaged();
+    if (action == null) {
+      return Text.of(DrillMsg.FAILED_DATA_AT_RISK);
+    }
+    return damaged.isEmpty()
+        ? Text.of(ChecklistMsg.RISKED_BY, action.quoted())
+        : Text.of(ChecklistMsg.RISKED_NEXT_TO_DAMAGE, action.quoted(), damaged);
   }
 
   private static Optional<Finding> findLoss(DrillProgress progress) {
     if (progress.data().riskMicros() != null) {
-      return Optional.of(new Finding(Checklist.State.FAILED, describeHarm(progress)));
+      return Optional.of(
+          new Finding(Checklist.State.FAILED, describeHarm(progress))
+              .causedBy(Stream.ofNullable(progress.data().riskedBy()).toList()));
     }
     if (hasWrongRead(progress)) {
       return Optional.of(Finding.failed(ChecklistMsg.WRONG_READ));
@@ -97,6 +110,13 @@ final class DataCheck {
     }
     if (progress.data().store().hasDifferentHashes()) {
       return Optional.of(Finding.open(ChecklistMsg.HASHES_DIFFER));
+    }
+    List<NodeId> masked = progress.data().masked().nodes(progress.data().copies());
+    if (!masked.isEmpty()) {
+      return Optional.of(
+          Finding.open(ChecklistMsg.MASKED, masked)
+              .causedBy(progress.data().masked().writes())
+              .askedIf(isAsked));
     }
     return wrongKeys.isEmpty()
         ? Optional.empty()

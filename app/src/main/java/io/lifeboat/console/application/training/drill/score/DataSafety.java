@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import java.util.Optional;
+
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import org.jspecify.annotations.Nullable;
@@ -8,18 +10,26 @@ import org.jspecify.annotations.Nullable;
  * What has become of the cluster's data during a drill.
  *
  * @param riskMicros when acknowledged data was put at risk, or null
+ * @param riskedBy the trainee's action that did so, or null if none is known
  */
 public record DataSafety(
     IntactReplicaTracker copies,
     StoredValues values,
     ObservedStore store,
-    @Nullable Long riskMicros) {
+    MaskedDamage masked,
+    @Nullable Long riskMicros,
+    @Nullable TraineeAction riskedBy) {
 
-  static DataSafety atStart(Drill drill, ConsoleState state) {
+  /** The write from a terminal that hides damage which is still there. */
+public Optional<ObservedStore.Change> maskingWrite() { return Optional.ofNullable(masked.outsideWrite()).filter(_ -> !masked.nodes(copies).isEmpty()); }
+
+static DataSafety atStart(Drill drill, ConsoleState state) {
     return new DataSafety(
         IntactReplicaTracker.ALL_INTACT,
         StoredValues.atStart(drill, state),
         ObservedStore.of(state),
+        MaskedDamage.NONE,
+        null,
         null);
   }
 }

@@ -194,7 +194,24 @@ final class DiagnosisJudge {
         return Text.of(check, node);
       }
     }
-    return said.sign(doubted);
+    boolean claimsIsolation =
+        doubted.size() == 1
+            && (said == MalfunctionKind.NODE_ISOLATED || said == MalfunctionKind.PARTITION);
+    return claimsIsolation ? objectionToIsolation(doubted.getFirst()) : said.sign(doubted);
+  }
+
+  /** A link without messages shows no loss, so the objection names only what Links does show. */
+  private Text objectionToIsolation(NodeId node) {
+    Set<NodeId> all = seen.members().all();
+    boolean losesOutgoing =
+        all.stream().anyMatch(other -> seen.links().recentLossPercent(node, other) > 0);
+    boolean losesIncoming =
+        all.stream().anyMatch(other -> seen.links().recentLossPercent(other, node) > 0);
+    if (losesIncoming == losesOutgoing) {
+      return losesIncoming ? said.sign(List.of(node)) : Text.of(DrillMsg.OBJECTION_NO_LOSS, node);
+    }
+    return Text.of(
+        losesIncoming ? DrillMsg.OBJECTION_ONLY_INCOMING : DrillMsg.OBJECTION_ONLY_OUTGOING, node);
   }
 
   private @Nullable DrillMsg contradiction(NodeHealth health) {

@@ -70,6 +70,9 @@ final class DrillProgressReducer {
   private @Nullable CausedOutage causedOutage;
   private Outages outages;
   private @Nullable Long riskMicros;
+  private @Nullable TraineeAction riskedBy;
+  private MaskedDamage masked;
+  private Evidence evidence;
   private long missingFacts;
   private long deadlineMicros;
   private final Pauses pauses;
@@ -90,6 +93,9 @@ final class DrillProgressReducer {
     causedOutage = was.causedOutage();
     outages = was.outages();
     riskMicros = was.data().riskMicros();
+    riskedBy = was.data().riskedBy();
+    masked = was.data().masked().next(transition.record().fact());
+    evidence = was.evidence();
     missingFacts = was.missing();
     deadlineMicros = was.time().deadlineMicros();
     // The clock is already stopped during a hold or a sleep.
@@ -125,6 +131,7 @@ final class DrillProgressReducer {
           new DrillTime(at, at, deadline, null, Pauses.NONE, transition.holds()),
           drill.tasks().stream().map(TaskState::waiting).toList(),
           List.of(),
+          Evidence.NONE,
           TraineeResponse.NONE,
           DataSafety.atStart(drill, transition.after()),
           ClusterLeft.atStart(drill, transition.after()),
@@ -168,6 +175,11 @@ final class DrillProgressReducer {
                   was.drill().acceptsRestore() && !malfunctions.isEmpty(),
                   transition.at());
       case Fact.KeysObserved f -> f.values().forEach(this::onValue);
+      case Fact.ValuesSampled f ->
+          was.data()
+              .store()
+              .findRewritten(f)
+              .forEach(key -> masked = masked.withWrite(key, transition.at(), null, was.drill(), intactReplicas));
       case Fact.HistoryResumed f -> values = values.withRollback(isNeedlessLoss(f));
       case Fact.KeysDeleted f -> values = values.withDeleted(f.keys(), was.drill());
       case Fact.KeysOverwritten f -> values = values.withOverwritten(f.keys(), was.drill());
@@ -190,6 +202,7 @@ final class DrillProgressReducer {
     updateDataRisk();
     malfunctions = InvisibleFaults.withdraw(malfunctions, was);
     tasks = InvisibleFaults.stillAsked(tasks, malfunctions);
+    evidence = evidence.next(malfunctions, transition);
     DrillProgress so = course();
     causedOutage = CausedOutage.next(so, transition);
     actions = Cures.credit(so);
@@ -244,8 +257,9 @@ final class DrillProgressReducer {
             transition.holds()),
         tasks,
         malfunctions,
+        evidence,
         new TraineeResponse(actions, diagnoses, acknowledged),
-        new DataSafety(intactReplicas, values, store, riskMicros),
+        new DataSafety(intactReplicas, values, store, masked, riskMicros, riskedBy),
         left,
         causedOutage,
         outages,
@@ -338,7 +352,14 @@ final class DrillProgressReducer {
         plus(
             actions,
             new TraineeAction(
-                request.id(), command, request.name(), transition.at(), null, rating, false));
+                request.id(),
+                command,
+                request.name(),
+                transition.at(),
+                null,
+                rating,
+                false,
+                ActionRater.spendsMargin(command, was, transition.before())));
     NodeId leader = transition.before().service().leader();
     boolean hitsLeader = leader != null && CommandNames.targets(command).contains(leader);
     if (rating == Rating.UNNECESSARY || (rating == Rating.NEEDED && hitsLeader)) {
@@ -377,8 +398,13 @@ final class DrillProgressReducer {
           && f.outcome() instanceof Outcome.Ok
           && action.command() instanceof OperatorCommand.ClientWrite write) {
         onWrite(write);
+        masked = masked.withWrite(write.key(), transition.at(), action, was.drill(), intactReplicas);
       }
     }
+    intactReplicas
+        .nodesWith(IntactReplicaTracker.Defect.STORE)
+        .minusAll(was.data().copies().lacking().keySet())
+        .forEach(node -> masked = masked.withDamagedStore(node));
     actions =
         actions.stream()
             .map(each -> each.id().equals(f.id()) ? each.with(f.outcome()) : each)
@@ -397,6 +423,7 @@ final class DrillProgressReducer {
     String key = change.key();
     String value = change.value();
     values = values.withOutsideKey(key);
+    masked = masked.withWrite(key, transition.at(), null, was.drill(), intactReplicas);
     if (value == null) {
       if (change.acknowledged()) {
         values = values.withDeleted(List.of(key), was.drill());
@@ -460,7 +487,19 @@ final class DrillProgressReducer {
         || intactReplicas.isAtRisk(
             transition.after().members().voters(), was.drill().acceptsRecovery())) {
       riskMicros = transition.at();
+      riskedBy = findActionInProgress();
     }
+  }
+
+  /** A change of members names no cause, so a command without an outcome counts too. */
+  private @Nullable TraineeAction findActionInProgress() {
+    CommandId cause = transition.record().cause();
+    return actions.reversed().stream()
+        .filter(
+            each ->
+                cause == null ? each.isChange() && each.outcome() == null : each.id().equals(cause))
+        .findFirst()
+        .orElse(null);
   }
 
   private static <T> List<T> plus(List<T> list, T one) {

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.DetectionState;
@@ -99,6 +100,11 @@ public record IntactReplicaTracker(
       }
     }
     return next;
+  }
+
+  NodeSet nodesWith(Defect defect) {
+    return NodeSet.copyOf(
+        lacking.keySet().stream().filter(node -> lacking.get(node) == defect).toList());
   }
 
   /** The nodes whose data is wrong or damaged. */

@@ -5,9 +5,11 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.training.drill.file.CommandNames;
 import io.lifeboat.console.application.training.drill.score.Checklist.Finding;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks how many more failures the cluster tolerates. */
@@ -15,6 +17,19 @@ final class MarginCheck {
   private MarginCheck() {}
 
   static Finding of(DrillProgress progress, ConsoleState state) {
+    // Until it has an outcome, the cluster may still refuse it.
+    return progress.response().actions().stream()
+        .filter(each -> each.spendsMargin() && each.worth() == TraineeAction.Rating.UNNECESSARY)
+        .filter(each -> each.outcome() != null || progress.end() != null)
+        .findFirst()
+        .map(
+            action ->
+                Finding.failed(ChecklistMsg.MARGIN_SPENT, action.quoted())
+                    .causedBy(List.of(action)))
+        .orElseGet(() -> ofPresent(progress, state));
+  }
+
+  static Finding ofPresent(DrillProgress progress, ConsoleState state) {
     ServiceState service = state.service();
     if (!service.marginKnown()) {
       return Finding.notChecked(ChecklistMsg.MARGIN_NOT_KNOWN);
@@ -30,8 +45,19 @@ final class MarginCheck {
         service.available() == service.voters()
             ? Finding.open(ChecklistMsg.MEMBERS_TOO_FEW, service.voters(), 2 * wanted + 1)
             : Finding.open(ChecklistMsg.MEMBERS_MISSING, service.available(), service.voters());
-    return open.askedIf(
-        progress.asksForRecovery() || service.margin() < progress.left().struckMargin());
+    return open.causedBy(findTakers(progress, state))
+        .askedIf(progress.asksForRecovery() || service.margin() < progress.left().struckMargin());
+  }
+
+  /** The needless actions whose nodes are still missing. */
+  private static List<TraineeAction> findTakers(DrillProgress progress, ConsoleState state) {
+    Set<NodeId> working = state.topology().workingGroup(state.service().leader());
+    return progress.response().actions().stream()
+        .filter(
+            each ->
+                each.worth() == TraineeAction.Rating.UNNECESSARY
+                    && !working.containsAll(CommandNames.targets(each.command())))
+        .toList();
   }
 
   /** A voter that does not catch up cannot help to commit a write. */

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.HistoryOrigin;
+import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -12,6 +13,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param hashes the last hash of each member since its start
  * @param hasDifferentHashes whether hashes at one revision differed, and have not agreed since
  * @param sizes the last size of each member
+ * @param sampled the latest write of each of the drill's keys, as most members hold it
  * @param restartedMicros when a new cluster last replaced the old one, or null
  * @param changes oldest first, at most {@value #MAX_CHANGES}
  */
@@ -36,6 +39,7 @@ public record ObservedStore(
     Map<NodeId, Fact.ReplicaDigest> hashes,
     boolean hasDifferentHashes,
     Map<NodeId, Fact.StoreMeasured> sizes,
+    Map<String, KeySample.Held> sampled,
     @Nullable Long restartedMicros,
     List<Change> changes) {
   private static final int MAX_CHANGES = 100;
@@ -45,7 +49,7 @@ public record ObservedStore(
   public record Change(long atMicros, Text words) {}
 
   static ObservedStore of(ConsoleState start) {
-    return new ObservedStore(idsOf(start), Map.of(), false, Map.of(), null, List.of());
+    return new ObservedStore(idsOf(start), Map.of(), false, Map.of(), Map.of(), null, List.of());
   }
 
   ObservedStore next(Transition transition) {
@@ -54,11 +58,16 @@ public record ObservedStore(
     }
     Map<NodeId, Fact.ReplicaDigest> nextHashes = new HashMap<>(hashes);
     Map<NodeId, Fact.StoreMeasured> nextSizes = new HashMap<>(sizes);
+    Map<String, KeySample.Held> nextSampled = sampled;
     Long restarted = restartedMicros;
     switch (transition.record().fact()) {
       case Fact.ReplicaDigest f -> nextHashes.put(f.node(), f);
       case Fact.NodeStarting f when !hasDifferentHashes -> nextHashes.remove(f.node());
       case Fact.StoreMeasured f -> nextSizes.put(f.node(), f);
+      case Fact.ValuesSampled f -> {
+        nextSampled = new HashMap<>(sampled);
+        nextSampled.putAll(newerWrites(f));
+      }
       case Fact.NodeRemoved f -> {
         nextHashes.remove(f.node());
         nextSizes.remove(f.node());
@@ -66,6 +75,7 @@ public record ObservedStore(
       case Fact.HistoryRestarted _ -> {
         nextHashes.clear();
         nextSizes.clear();
+        nextSampled = Map.of();
         restarted = transition.at();
       }
       default -> {
@@ -79,8 +89,36 @@ public record ObservedStore(
         nextHashes,
         differ(nextHashes.values()),
         nextSizes,
+        nextSampled,
         restarted,
         Stream.concat(changes.stream(), added).limit(MAX_CHANGES).toList());
+  }
+
+  private Map<String, KeySample.Held> newerWrites(Fact.ValuesSampled sample) {
+    Map<String, KeySample.Held> newer = new TreeMap<>();
+    for (KeySample key : sample.keys()) {
+      KeySample.Held known = sampled.get(key.key());
+      key.values().stream()
+          .filter(_ -> key.key().startsWith(Fact.KeysObserved.PREFIX))
+          .max(
+              Comparator.comparingLong(KeySample.Held::version)
+                  .thenComparingInt(held -> held.nodes().size()))
+          .filter(held -> known == null || held.version() > known.version())
+          .ifPresent(held -> newer.put(key.key(), held));
+    }
+    return newer;
+  }
+
+  /** The keys that were written with the value that they had, which only their revision shows. */
+  List<String> findRewritten(Fact.ValuesSampled sample) {
+    return newerWrites(sample).entrySet().stream()
+        .filter(
+            each -> {
+              KeySample.Held known = sampled.get(each.getKey());
+              return known != null && known.value().equals(each.getValue().value());
+            })
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /** The members report one after the other, so only a whole round can end a difference. */
@@ -134,6 +172,9 @@ public record ObservedStore(
       case Fact.HistoryRestarted f -> List.of(ORIGINS.text(f.origin(), f.node()));
       case Fact.SpaceAlarm f ->
           List.of(Text.of(f.raised() ? DrillMsg.OBSERVED_RAISED : DrillMsg.OBSERVED_DISARMED));
+      case Fact.ValuesSampled f ->
+          findRewritten(f).stream().map(key -> Text.of(DrillMsg.OBSERVED_REWRITTEN, key)).toList();
+      case Fact.StoreDiscarded f -> List.of(Text.of(DrillMsg.OBSERVED_DISCARDED, f.node()));
       case Fact.StoreMeasured f -> describeSize(f);
       case Fact.KeysDeleted f -> List.of(Text.of(DrillMsg.OBSERVED_DELETED, f.keys()));
       case Fact.KeysOverwritten f -> List.of(Text.of(DrillMsg.OBSERVED_OVERWRITTEN, f.keys()));

@@ -19,8 +19,7 @@ final class ServiceCheck {
   static Finding of(DrillProgress progress, ConsoleState state) {
     CausedOutage caused = progress.causedOutage();
     if (caused != null && caused.counts()) {
-      return Finding.failed(
-          ChecklistMsg.OUTAGE_CAUSED, caused.cause(), caused.lengthMicros() / 1e6);
+      return caused.toFinding();
     }
     return ofPresent(progress, state);
   }
@@ -33,7 +32,7 @@ final class ServiceCheck {
                 Finding.met(state.workload().enabled() ? ChecklistMsg.SERVED : ChecklistMsg.IDLE));
   }
 
-  private static Optional<Finding> findObstacle(DrillProgress progress, ConsoleState state) {
+  static Optional<Finding> findObstacle(DrillProgress progress, ConsoleState state) {
     if ((state.service().marginKnown() && state.service().margin() < 0) || isUnanswered(state)) {
       return Optional.of(Finding.open(ChecklistMsg.UNSERVED));
     }
@@ -52,13 +51,9 @@ final class ServiceCheck {
   /** Unless the load fits the capacity, shedding the other requests is the cure. */
   private static Optional<Finding> findLosses(DrillProgress progress, ConsoleState state) {
     RecentService all = RecentService.of(state);
-    ConsoleState actual = progress.left().state();
-    boolean isOverloaded =
-        actual
-            .overload()
-            .map(load -> load.factor() >= 1)
-            .orElse(actual.ledger().overload().isPresent());
-    double percent = (isOverloaded ? all.only(RequestPriority.CRITICAL) : all).servedPercent();
+
+    double percent =
+        (progress.left().isOverloaded() ? all.only(RequestPriority.CRITICAL) : all).servedPercent();
     return percent < LEAST_SERVED_PERCENT
         ? Optional.of(Finding.open(ChecklistMsg.PARTLY_SERVED, all.servedPercent()))
         : Optional.empty();

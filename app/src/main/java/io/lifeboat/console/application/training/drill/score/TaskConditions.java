@@ -45,6 +45,10 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
               TrafficSummary.of(now).filter(TrafficSummary::isCoping).isPresent(),
               DrillMsg.MISSING_QUEUE);
       case Standard.Restore _, Standard.ValuesRight _ -> checkService();
+      case Standard.Mitigate _ ->
+          checkService()
+              .or(() -> ServiceCheck.findObstacle(progress, now).map(Checklist.Finding::detail))
+              .or(this::checkAction);
       case Standard.NodesRunning _ -> checkAllRunning();
       case Standard.Margin margin -> checkService().or(() -> checkMargin(margin.least()));
       case Standard.Voters voters -> checkVoters(voters).or(this::checkService);
@@ -95,6 +99,14 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
     return status == ServiceStatus.DEGRADED
         ? require(!external().refusesWrites(), ChecklistMsg.WRITES_REFUSED)
         : require(status == ServiceStatus.UP, DrillMsg.MISSING_SERVICE);
+  }
+
+  private Optional<Text> checkAction() {
+    return require(
+        progress.drill().needsTerminal()
+            || progress.response().actions().stream()
+                .anyMatch(each -> each.isChange() && each.outcome() != null),
+        DrillMsg.MISSING_ACTION);
   }
 
   private Optional<Text> checkMargin(int least) {

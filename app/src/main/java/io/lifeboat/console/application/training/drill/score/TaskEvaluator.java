@@ -45,6 +45,11 @@ final class TaskEvaluator {
     if (standard instanceof Standard.KeyNames asks && isWrongAnswer(asks, progress, transition)) {
       return now.markMissed(transition.at());
     }
+    if (standard instanceof Standard.Mitigate
+        && now.heldSinceMicros() == null
+        && OtherTeam.hasMendedAll(progress)) {
+      return now.markMissed(transition.at());
+    }
     Long done = doneMicros(task, standard, progress, transition);
     Long since = standard instanceof Standard.ReplicasAgree ? null : now.heldSinceMicros();
     if (done == null && since != null) {
@@ -201,6 +206,9 @@ final class TaskEvaluator {
     return switch (standard) {
       case Standard.QueueShort _ ->
           now.ledger().active().stream().anyMatch(fault -> fault.kind() == FaultKind.OVERLOAD);
+      case Standard.Mitigate _ ->
+          !progress.malfunctions().isEmpty()
+              && (task.heldSinceMicros() != null || !OtherTeam.hasMendedAll(progress));
       case Standard.NothingBroken _ ->
           now.ledger().active().isEmpty() && progress.data().copies().lacking().isEmpty();
       case Standard.ValuesRight _ -> progress.data().values().wrongKeys().isEmpty();

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.file.Standard;
+import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,11 @@ public record TaskState(
       return this == MET || this == LATE || this == MISSED;
     }
   }
+
+  /** For tasks that were given: a mitigation comes first, then the newest. */
+  public static final Comparator<TaskState> URGENT_FIRST =
+      Comparator.comparing((TaskState each) -> !(each.task.standard() instanceof Standard.Mitigate))
+          .thenComparingLong(each -> -Objects.requireNonNull(each.givenMicros));
 
   private static final long MICROS_PER_MS = 1_000;
 

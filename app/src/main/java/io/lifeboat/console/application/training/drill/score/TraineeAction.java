@@ -3,6 +3,9 @@ package io.lifeboat.console.application.training.drill.score;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.console.application.state.narration.CommandText;
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.Text;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param outcome null while there is none
  * @param worth how it counts for the score, as far as is known
  * @param endangered whether facts that it certainly caused show a lost quorum
+ * @param spendsMargin whether it takes the last working node that could fail, while another is out
  */
 public record TraineeAction(
     CommandId id,
@@ -20,7 +24,8 @@ public record TraineeAction(
     long atMicros,
     @Nullable Outcome outcome,
     Rating worth,
-    boolean endangered) {
+    boolean endangered,
+    boolean spendsMargin) {
 
   /** How a command counts. */
   public enum Rating {
@@ -30,6 +35,8 @@ public record TraineeAction(
     REFUSED,
     /** It may be a part of the cure. */
     NEEDED,
+    /** It refuses requests that were failing anyway. */
+    MITIGATION,
     UNNECESSARY,
     /** The command was <em>Heal all</em>. */
     SAFETY_LEVER
@@ -43,19 +50,26 @@ public record TraineeAction(
         atMicros,
         end,
         end instanceof Outcome.Fail ? Rating.REFUSED : worth,
-        endangered);
+        endangered,
+        spendsMargin);
   }
 
   TraineeAction withDataRisk() {
-    return new TraineeAction(id, command, name, atMicros, outcome, worth, true);
+    return new TraineeAction(id, command, name, atMicros, outcome, worth, true, spendsMargin);
   }
 
   TraineeAction asNeeded() {
-    return new TraineeAction(id, command, name, atMicros, outcome, Rating.NEEDED, endangered);
+    return new TraineeAction(
+        id, command, name, atMicros, outcome, Rating.NEEDED, endangered, spendsMargin);
+  }
+
+  /** Its short name in quotation marks. */
+  public Text quoted() {
+    return Text.of(ChecklistMsg.BY_ACTION, CommandText.of(command).name());
   }
 
   /** Whether it may have changed the cluster. */
-  boolean isChange() {
+  public boolean isChange() {
     return worth != Rating.LOOKED && worth != Rating.REFUSED;
   }
 }

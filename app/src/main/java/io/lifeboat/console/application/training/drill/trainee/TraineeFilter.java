@@ -199,6 +199,7 @@ public record TraineeFilter(
           Fact.ReplicasAgree _,
           Fact.RepairChanged _,
           Fact.RepairWaiting _,
+          Fact.StoreDiscarded _,
           Fact.StateReceived _,
           Fact.BackupWritten _,
           Fact.BackupChecked _,

@@ -5,20 +5,35 @@ import static io.lifeboat.console.application.state.MalfunctionKind.NODE_KILLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.ClassTreatment;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.console.application.state.Degradations;
+import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillRun;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.score.Checklist.Kind;
@@ -49,7 +64,7 @@ class ChecklistTest {
   @Test
   void modelPlayMeetsAllItems() {
     assertThat(DrillRun.model().score().checklist().items())
-        .hasSize(4)
+        .hasSize(5)
         .allMatch(item -> item.state() == State.MET);
   }
 
@@ -243,12 +258,91 @@ class ChecklistTest {
     assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(State.FAILED);
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', FAILED", "restart, MET"})
+  void takingWorkingNodeWhileAnotherIsOutFailsUnlessAllowed(String allowed, State expected) {
+    String text =
+        allowed.isEmpty()
+            ? DrillRun.text()
+            : DrillRun.text()
+                .replaceFirst(
+                    "\\{", "{\"actions\": [{\"do\": \"restart\", \"on\": \"anywhere\"}],");
+    DrillRun run =
+        DrillRun.begun("mine", text, 7)
+            .leaderDies()
+            .trainee(new OperatorCommand.RestartNode(ALL.getLast(), 0))
+            .starts(1);
+
+    assertThat(actual(run, Kind.MARGIN).state()).isEqualTo(expected);
+  }
+
+  @Test
+  void refusedAttemptToSpendMarginIsFree() {
+    DrillRun run = DrillRun.begun().leaderDies();
+    String id = run.give(new OperatorCommand.RebuildNode(ALL.getLast()), Actor.OPERATOR);
+
+    assertThat(actual(run, Kind.MARGIN).state()).isEqualTo(State.OPEN);
+    assertThat(
+            actual(run.done(id, new Outcome.Fail(FailReason.UNSAFE, "no")).starts(1), Kind.MARGIN)
+                .state())
+        .isEqualTo(State.MET);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 20, MET", "0, 35, FAILED", "40, 2, FAILED"})
+  void refusingFailingRequestsIsMitigationForHalfMinute(
+      long servedOf40, int seconds, State expected) {
+    DrillRun run = DrillRun.begun();
+    for (int quarter = 0; quarter < 12; quarter++) {
+      run.requests(new RequestCounts(40, servedOf40, 0, 0, 0, 40 - servedOf40, 0), Latencies.NONE);
+    }
+    run.trainee(
+            new SwitchCommand.ForceSwitch(
+                DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON, "Ada", "", 0L, false))
+        .tell(writes(Treatment.READ_ONLY, TreatmentCause.SWITCH))
+        .calm(seconds)
+        .tell(writes(Treatment.FULL, TreatmentCause.POLICY))
+        .calm(4);
+
+    assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(expected);
+  }
+
+  private static Fact writes(Treatment treatment, TreatmentCause cause) {
+    return new Fact.TreatmentsChanged(
+        List.of(new ClassTreatment(RequestKind.WRITE, RequestPriority.NORMAL, treatment, cause)),
+        Degradations.health(true, 5));
+  }
+
+  @Test
+  void overwrittenValueIsRepairedOnlyByNewState() {
+    NodeId node = ALL.getLast();
+    DrillRun run =
+        DrillRun.begun()
+            .script(NemesisCommand.ChangeState.ofPrice(node, false))
+            .tell(
+                new Fact.ReplicasDiffer(
+                    8,
+                    List.of(
+                        new DigestGroup("a", ALL.subList(0, 2)),
+                        new DigestGroup("b", List.of(node))),
+                    List.of(node)))
+            .trainee(new OperatorCommand.ClientWrite("price", "100"))
+            .tell(new Fact.ReplicasAgree(9, "aaaa", ALL));
+
+    assertThat(actual(run, Kind.DATA).detail())
+        .isEqualTo(Text.of(ChecklistMsg.MASKED, List.of(node)));
+    assertThat(seen(run, Kind.DATA)).isEqualTo(actual(run, Kind.DATA));
+    assertThat(actual(run.tell(new Fact.NodeStopped(node)).starts(3), Kind.DATA).state())
+        .isEqualTo(State.MET);
+  }
+
   @Test
   void wipedMemberHasItsDataWhenItAgreesAgain() {
     DrillRun run = DrillRun.begun().script(new NemesisCommand.WipeDisk(ALL.getLast(), false));
     assertThat(actual(run, Kind.DATA).state()).isEqualTo(State.OPEN);
 
-    assertThat(actual(run.tell(new Fact.ReplicasAgree(9, "aaaa", ALL)), Kind.DATA).state())
+    assertThat(
+            actual(run.starts(3).tell(new Fact.ReplicasAgree(9, "aaaa", ALL)), Kind.DATA).state())
         .isEqualTo(State.MET);
   }
 }

@@ -398,7 +398,8 @@ class DrillReducerTest {
                 new Fact.TreatmentsChanged(
                     Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 5), null));
 
-    assertThat(Debrief.isBeneficial(run.course().response().actions().getFirst())).isFalse();
+    assertThat(Debrief.isBeneficial(run.course().response().actions().getFirst(), run.score()))
+        .isFalse();
     assertThat(stages(run)).containsEntry("serve", Stage.MISSED);
     assertThat(run.course().outages().sinceMicros()).isNull();
     assertThat(run.score().times().writesRefusedMicros()).isBetween(11_000_000L, 11_100_000L);

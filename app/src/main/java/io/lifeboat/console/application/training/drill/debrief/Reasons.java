@@ -1,0 +1,129 @@
+package io.lifeboat.console.application.training.drill.debrief;
+
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.ElapsedTimeFormatter;
+import io.lifeboat.console.application.text.EvidenceMsg;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.Evidence;
+import io.lifeboat.console.application.training.drill.score.ObservedStore;
+import io.lifeboat.console.application.training.drill.score.OtherTeam;
+import io.lifeboat.console.application.training.drill.score.StartedMalfunction;
+import io.lifeboat.console.application.training.drill.score.TraineeAction;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a drill ended as it did, beyond its verdict.
+ *
+ * @param decision what decided it; null if the verdict says it all
+ * @param evidence how one could tell each malfunction
+ */
+public record Reasons(@Nullable Text decision, List<Text> evidence) {
+  private static final KeysByName<MalfunctionKind> UNLIKE =
+      KeysByName.of(MalfunctionKind.class, EvidenceMsg.class, "unlike-*");
+
+  public Reasons {
+    evidence = List.copyOf(evidence);
+  }
+
+  static Reasons of(DrillProgress progress, DrillScore score) {
+    Text decision =
+        score.end() == null ? null : score.passed() ? ofPass(progress) : ofFailure(progress, score);
+    return new Reasons(
+        decision,
+        IntStream.range(0, progress.malfunctions().size())
+            .mapToObj(each -> describeEvidence(each, progress))
+            .toList());
+  }
+
+  private static Text ofPass(DrillProgress progress) {
+    List<ObservedStore.Change> observed = progress.data().store().changes();
+    Optional<Text> lastStep =
+        progress.response().actions().reversed().stream()
+            .filter(each -> each.isChange() && each.worth() != TraineeAction.Rating.UNNECESSARY)
+            .findFirst()
+            .map(
+                each ->
+                    Text.of(
+                        DrillMsg.DECIDED_BY_REPAIR,
+                        each.quoted(),
+                        clock(each.atMicros(), progress)));
+    if (lastStep.isPresent()) {
+      return lastStep.get();
+    }
+    if (!observed.isEmpty()) {
+      return Text.of(
+          DrillMsg.DECIDED_IN_TERMINAL,
+          observed.getLast().words(),
+          clock(observed.getLast().atMicros(), progress));
+    }
+    return Text.of(
+        OtherTeam.remainingMicros(progress).isPresent()
+            ? DrillMsg.DECIDED_BY_TEAM
+            : DrillMsg.DECIDED_BY_CHECKLIST);
+  }
+
+  private static @Nullable Text ofFailure(DrillProgress progress, DrillScore score) {
+    if (score.disqualification() == null) {
+      return score.lines().stream()
+          .max(Comparator.comparingInt(line -> line.of() - line.points()))
+          .map(
+              line ->
+                  Text.of(
+                      DrillMsg.DECIDED_BY_POINTS,
+                      describe(line, progress),
+                      line.of() - line.points()))
+          .orElse(null);
+    }
+    List<CommandId> culprits =
+        score.checklist().unmet().limit(1).flatMap(item -> item.culprits().stream()).toList();
+    return progress.response().actions().stream()
+        .filter(each -> culprits.contains(each.id()))
+        .findFirst()
+        .map(
+            each ->
+                Text.of(
+                    DrillMsg.DECIDED_BY_ACTION, each.quoted(), clock(each.atMicros(), progress))).or(() -> progress.data().maskingWrite().map(write -> Text.of(DrillMsg.DECIDED_BY_WRITE, write.words(), clock(write.atMicros(), progress)))).orElse(null);
+  }
+
+  private static Text describe(DrillScore.Line line, DrillProgress progress) {
+    return progress.drill().tasks().stream()
+        .filter(task -> line.kind() == DrillScore.Kind.TASK && task.id().equals(line.subject()))
+        .findFirst()
+        .map(task -> Text.of(ChecklistMsg.BY_ACTION, task.cue().words()))
+        .orElse(line.why());
+  }
+
+  private static Text describeEvidence(int position, DrillProgress progress) {
+    StartedMalfunction malfunction = progress.malfunctions().get(position);
+    MalfunctionKind kind = malfunction.kind();
+    Text what =
+        MalfunctionKind.describe(
+                kind.word(), kind.isNodeSpecific() ? malfunction.nodes() : List.of())
+            .capitalised();
+    Evidence.Clue clue = progress.evidence().clues().get(position);
+    if (clue == null) {
+      return Text.of(
+          kind.isDamage() && kind.family() == MalfunctionKind.Family.DATA
+              ? EvidenceMsg.NOT_COMPARED
+              : EvidenceMsg.NONE,
+          what);
+    }
+    return Text.of(
+        EvidenceMsg.LINE, what, clock(clue.atMicros(), progress), clue.words(), UNLIKE.text(kind));
+  }
+
+  private static String clock(long atMicros, DrillProgress progress) {
+    return ElapsedTimeFormatter.minutes(
+        progress.time().holds().elapsedMicros(progress.time().begunMicros(), atMicros));
+  }
+}

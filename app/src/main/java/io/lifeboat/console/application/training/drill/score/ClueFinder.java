@@ -1,0 +1,213 @@
+package io.lifeboat.console.application.training.drill.score;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.LinkState;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.NodeHealth;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.narration.DeploymentEvents;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.EvidenceMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Looks for the sign of one malfunction in a fact, and in the state that the trainee saw. */
+record ClueFinder(StartedMalfunction malfunction, Transition transition) {
+  /** Far above a round trip on one machine. */
+  private static final long SLOW_MICROS = 40_000;
+
+  private static final int MAX_LINKS = 4;
+  private static final int FLAPS = 3;
+
+  /** Whether the sign is a figure that grows clearer with time. */
+  static boolean isMeasured(MalfunctionKind kind) {
+    return kind == MalfunctionKind.NODE_ISOLATED
+        || kind == MalfunctionKind.PARTITION
+        || kind == MalfunctionKind.LINK_CUT
+        || kind == MalfunctionKind.LINK_LOSSY;
+  }
+
+  @Nullable Text find() {
+    return transition.record().fact() instanceof Fact.Traffic
+        ? inState()
+        : inFact(transition.record().fact());
+  }
+
+  private @Nullable Text inFact(Fact fact) {
+    MalfunctionKind kind = malfunction.kind();
+    return switch (fact) {
+      case Fact.ConnectionRefused f when kind.family() == MalfunctionKind.Family.IDENTITY ->
+          Text.of(EvidenceMsg.EVENT, DeploymentEvents.title(f));
+      case Fact.DiskLatency f
+          when kind == MalfunctionKind.DISK_SLOW && f.slow() && hits(f.node()) ->
+          Text.of(EvidenceMsg.SLOW_WRITES, f.node(), f.writeMs());
+      case Fact.DiskSpace f when kind == MalfunctionKind.DISK_FULL && hits(f.node()) ->
+          Text.of(EvidenceMsg.NO_ROOM, f.node());
+      case Fact.SpaceAlarm f when kind == MalfunctionKind.QUOTA_EXCEEDED && f.raised() ->
+          Text.of(EvidenceMsg.NOSPACE);
+      case Fact.DamageFound f when kind.isDamage() && hits(f.node()) ->
+          Text.of(describeDamage(f.node()), f.node());
+      case Fact.ReplicasDiffer f
+          when kind.isDamage() && f.suspects().stream().anyMatch(this::hits) ->
+          Text.of(EvidenceMsg.CHECKSUM, malfunction.nodes());
+      case Fact.CommandCompleted _ when kind == MalfunctionKind.BAD_WRITE ->
+          Text.of(EvidenceMsg.SAME_VALUE);
+      default -> null;
+    };
+  }
+
+  private EvidenceMsg describeDamage(NodeId node) {
+    if (transition.after().detection().filesOf(node).isDiskEmpty()) {
+      return EvidenceMsg.NO_FILES;
+    }
+    return malfunction.kind().family() == MalfunctionKind.Family.DATA
+        ? EvidenceMsg.CHANGED_IN_MEMORY
+        : EvidenceMsg.BAD_FILES;
+  }
+
+  /** The traffic is counted several times a second, which is often enough to look at the state. */
+  private @Nullable Text inState() {
+    ConsoleState seen = transition.traineeBefore();
+    Optional<TrafficSummary> traffic = TrafficSummary.of(seen);
+    return switch (malfunction.kind()) {
+      case LEADER_KILLED, NODE_KILLED, NODE_STOPPED ->
+          ofNodes(EvidenceMsg.NO_PROCESS, health -> health.runs() == NodeHealth.Answer.NO);
+      case NODE_FROZEN ->
+          ofNodes(
+              EvidenceMsg.NO_REPORTS,
+              health ->
+                  health.runs() == NodeHealth.Answer.YES
+                      && health.reports() == NodeHealth.Answer.NO);
+      case DISK_WIPED ->
+          malfunction.nodes().stream()
+              .flatMap(node -> seen.node(node).stream())
+              .filter(node -> EngineAdapters.of(seen).hasLostFiles(node))
+              .findFirst()
+              .map(node -> Text.of(EvidenceMsg.EXITS, node.node()))
+              .orElse(null);
+      case NODE_ISOLATED, PARTITION, LINK_CUT, LINK_LOSSY -> describeLosses(links(false));
+      case LINK_FLAPPING ->
+          links(false).stream().anyMatch(this::passesAgain)
+              ? Text.of(EvidenceMsg.PASSES_AGAIN, malfunction.nodes())
+              : null;
+      case LINK_SLOW -> describeDelay(links(false));
+      case SLOW_CLIENT ->
+          Optional.ofNullable(describeLosses(links(true)))
+              .or(() -> Optional.ofNullable(describeDelay(links(true))))
+              .orElse(null);
+      case LEADER_FLAPPING -> {
+        long changes =
+            seen.failovers().stream()
+                .filter(each -> each.startedAtMicros() >= malfunction.atMicros())
+                .count();
+        yield changes >= FLAPS ? Text.of(EvidenceMsg.LEADER_CHANGES, changes) : null;
+      }
+      case SPLIT_VOTE -> {
+        List<NodeId> candidates =
+            seen.nodes().stream()
+                .filter(node -> node.role() == Role.CANDIDATE)
+                .map(ObservedNode::node)
+                .toList();
+        yield candidates.size() > 1 ? Text.of(EvidenceMsg.CANDIDATES, candidates) : null;
+      }
+      case OVERLOAD ->
+          traffic
+              .map(each -> each.total().offered())
+              .filter(rate -> rate > 2.0 * seen.workload().operationsPerSecond())
+              .map(rate -> Text.of(EvidenceMsg.RATE, rate, seen.workload().operationsPerSecond()))
+              .orElse(null);
+      case RETRY_STORM ->
+          traffic
+              .filter(each -> each.retryFactor() > 2 && seen.service().leaderReady())
+              .map(each -> Text.of(EvidenceMsg.RETRIES, each.retryFactor()))
+              .orElse(null);
+      case SILENT_CHANGE,
+          SOFTWARE_BUG,
+          BAD_WRITE,
+          FILE_DAMAGE,
+          DISK_FULL,
+          DISK_SLOW,
+          QUOTA_EXCEEDED,
+          CERTIFICATE_EXPIRY,
+          WRONG_CLOCK,
+          KEY_REPLACED,
+          CONNECTIONS_REFUSED ->
+          null;
+    };
+  }
+
+  private boolean hits(NodeId node) {
+    return malfunction.nodes().contains(node);
+  }
+
+  private @Nullable Text ofNodes(EvidenceMsg sign, Predicate<NodeHealth> shows) {
+    ConsoleState seen = transition.traineeBefore();
+    List<NodeId> nodes =
+        seen.nodes().stream()
+            .filter(node -> hits(node.node()) && shows.test(NodeHealth.of(seen, node)))
+            .map(ObservedNode::node)
+            .toList();
+    return nodes.isEmpty() ? null : Text.of(sign, nodes);
+  }
+
+  /** The clients' links, or those of the malfunction's nodes. A fault on one link has two. */
+  private List<Link> links(boolean ofClients) {
+    boolean isOneLink = malfunction.kind().isOnLink() && malfunction.nodes().size() == 2;
+    return transition.traineeBefore().links().known().keySet().stream()
+        .filter(link -> ofClients == (link.from().isClient() || link.to().isClient()))
+        .filter(
+            link ->
+                ofClients
+                    || (isOneLink
+                        ? hits(link.from()) && hits(link.to())
+                        : hits(link.from()) != hits(link.to())))
+        .sorted()
+        .toList();
+  }
+
+  private int lossPercent(Link link) {
+    return transition.traineeBefore().links().recentLossPercent(link.from(), link.to());
+  }
+
+  private @Nullable Text describeLosses(List<Link> links) {
+    List<Text> losses =
+        links.stream()
+            .filter(link -> lossPercent(link) > 0)
+            .limit(MAX_LINKS)
+            .map(
+                link ->
+                    Text.of(
+                        EvidenceMsg.LOSS_ON,
+                        lossPercent(link),
+                        Wording.of(link.from()),
+                        Wording.of(link.to())))
+            .toList();
+    return losses.isEmpty() ? null : Text.of(EvidenceMsg.LOSSES, losses);
+  }
+
+  private boolean passesAgain(Link link) {
+    LinkState state = transition.traineeBefore().links().link(link.from(), link.to());
+    return lossPercent(link) > 0 && state.lostLast() == 0 && state.rttMicros() != null;
+  }
+
+  private @Nullable Text describeDelay(List<Link> links) {
+    for (Link link : links) {
+      Long micros = transition.traineeBefore().links().link(link.from(), link.to()).rttMicros();
+      if (micros != null && micros >= SLOW_MICROS) {
+        return Text.of(
+            EvidenceMsg.DELAY, Wording.of(link.from()), Wording.of(link.to()), micros / 1_000);
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,159 @@
+package io.lifeboat.console.application.training.drill.score;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.MemberSettings;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.PolicySource;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.Standard;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One thing that a command sets, and that stays until it is set again.
+ *
+ * @param name the switch or the node; empty if there is only one of its kind
+ */
+record Setting(Kind kind, String name) {
+  enum Kind {
+    SWITCH,
+    DEGRADE_SWITCH,
+    LEVEL,
+    POLICY,
+    TOLERANCE,
+    LOAD,
+    FLAGS
+  }
+
+  /** There is no default, so a new command of an operator must say here what it leaves behind. */
+  static List<Setting> changedBy(Command command) {
+    return switch (command) {
+      case SwitchCommand.SetSwitch c -> List.of(of(c.name()));
+      case SwitchCommand.ForceSwitch c ->
+          List.of(new Setting(Kind.DEGRADE_SWITCH, c.name().name()));
+      case SwitchCommand.ChooseLevel _ -> List.of(new Setting(Kind.LEVEL, ""));
+      case SwitchCommand.ActivatePolicy _ -> List.of(new Setting(Kind.POLICY, ""));
+      case SwitchCommand.SetTolerance _ ->
+          Stream.concat(
+                  Stream.of(new Setting(Kind.TOLERANCE, "")),
+                  Stream.of(SwitchName.values()).map(Setting::of))
+              .toList();
+      case OperatorCommand.SetWorkload _ -> List.of(new Setting(Kind.LOAD, ""));
+      case OperatorCommand.StartWithFlags c -> List.of(new Setting(Kind.FLAGS, c.node().value()));
+      // The items on margin and data judge what these leave.
+      case OperatorCommand.StartNode _,
+          OperatorCommand.StopNode _,
+          OperatorCommand.RestartNode _,
+          OperatorCommand.RollingRestart _,
+          OperatorCommand.TransferLeadership _,
+          OperatorCommand.AddNode _,
+          OperatorCommand.RemoveNode _,
+          OperatorCommand.ReplaceNode _,
+          OperatorCommand.RecoverQuorum _,
+          OperatorCommand.RebuildNode _,
+          OperatorCommand.RepairRecords _,
+          OperatorCommand.RestoreBackup _,
+          OperatorCommand.ClientWrite _,
+          NemesisCommand _ ->
+          List.of();
+      case OperatorCommand.ClientRead _,
+          OperatorCommand.LocalRead _,
+          OperatorCommand.FindKeys _,
+          OperatorCommand.InspectLog _,
+          OperatorCommand.InspectRecords _,
+          OperatorCommand.ScrubNode _,
+          OperatorCommand.CompareReplicas _,
+          OperatorCommand.CompactLog _,
+          OperatorCommand.BackUp _,
+          OperatorCommand.VerifyBackup _,
+          OperatorCommand.RenewCertificates _,
+          LogbookCommand _ ->
+          List.of();
+    };
+  }
+
+  private static Setting of(SwitchName name) {
+    return new Setting(Kind.SWITCH, name.name());
+  }
+
+  /** Whether it is as at the start, or safer. */
+  boolean isBack(ConsoleState start, ConsoleState now, Drill drill) {
+    return switch (kind) {
+      case SWITCH ->
+          now.switchesOn().contains(SwitchName.valueOf(name))
+              || !start.switchesOn().contains(SwitchName.valueOf(name));
+      case DEGRADE_SWITCH ->
+          position(now) == SwitchPosition.AUTO || position(now) == position(start);
+      case LEVEL -> chosenLevel(now) == null || chosenLevel(now) == chosenLevel(start);
+      case POLICY -> Objects.equals(policyText(now), policyText(start));
+      case TOLERANCE -> tolerance(now, drill).compareTo(tolerance(start, drill)) >= 0;
+      case LOAD -> now.workload().equals(start.workload());
+      case FLAGS ->
+          flags(now).stream()
+              .allMatch(
+                  flag ->
+                      flags(start).contains(flag)
+                          || EngineAdapters.of(now)
+                              .isHarmless(flag, drill.asksFor(Standard.HasSpace.class)));
+    };
+  }
+
+  /** Whether it makes the gateway serve less. Only its author knows what a policy does. */
+  boolean sheds(ConsoleState now) {
+    return switch (kind) {
+      case DEGRADE_SWITCH -> position(now) == SwitchPosition.FORCED_ON;
+      case LEVEL -> chosenLevel(now) != ServiceLevel.NORMAL;
+      case POLICY -> true;
+      case SWITCH, TOLERANCE, LOAD, FLAGS -> false;
+    };
+  }
+
+  private SwitchPosition position(ConsoleState state) {
+    return state
+        .degradation()
+        .switchOf(DegradeSwitch.valueOf(name))
+        .map(DegradationState.SwitchState::position)
+        .orElse(SwitchPosition.AUTO);
+  }
+
+  private static @Nullable ServiceLevel chosenLevel(ConsoleState state) {
+    DegradationState.LevelState level = state.degradation().level();
+    return level == null ? null : level.chosen();
+  }
+
+  private static @Nullable String policyText(ConsoleState state) {
+    PolicySource source = state.degradation().policy().source();
+    return source == null ? null : source.text();
+  }
+
+  private static ToleranceLevel tolerance(ConsoleState state, Drill drill) {
+    return Objects.requireNonNullElse(
+        state.degradation().tolerance(), drill.initialCluster().tolerance());
+  }
+
+  private List<String> flags(ConsoleState state) {
+    NodeId node = new NodeId(name);
+    return state
+        .run()
+        .deployment()
+        .external()
+        .settingsOf(node)
+        .filter(_ -> state.members().isMember(node))
+        .map(MemberSettings::flags)
+        .orElse(List.of());
+  }
+}
