@@ -42,7 +42,7 @@ final class KindChooser extends StackPane {
   private final Popup popup = new Popup();
   private final ListView<MalfunctionKind> list =
       new ListView<>() {
-        /** A list with the focus would take the keys from the field. */
+        // A list with the focus would take the keys from the field.
         @Override
         public void requestFocus() {}
       };
