@@ -118,6 +118,7 @@ class EveryDrillPlayedTest {
         .as(String.join("\n", played.notes()))
         .hasSize(drill.selectMalfunctions(seed).size())
         .allMatch(each -> each.diagnosedMicros() != null);
+    assertThat(played.malfunctionsWithoutClue()).as("without a clue").isEmpty();
     assertThat(played.recorded().score()).contains(played.live());
     return played;
   }

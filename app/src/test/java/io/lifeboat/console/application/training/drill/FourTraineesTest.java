@@ -14,7 +14,9 @@ import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
+import io.lifeboat.console.application.training.oncall.OnCall;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
@@ -23,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
@@ -51,6 +54,19 @@ class FourTraineesTest {
   /** The limit of a task that a trainee does at once or never. */
   private static final long SHORT_LIMIT_MS = 12_000;
 
+  /** The cases with a mitigation, and two in which the trainee must wait for another team. */
+  private static final List<String> CASES =
+      List.of(
+          "half-dead-switch",
+          "dead-connection",
+          "fourth-member",
+          "only-three-seconds",
+          "one-year-later",
+          "after-the-renewal",
+          "throttled-disks");
+
+  private record SeededDrill(Drill drill, long seed) {}
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
@@ -58,12 +74,17 @@ class FourTraineesTest {
 
   @Test
   void carefulTraineeGetsNinetyPercent() throws Exception {
-    assertCareful(Order.AS_ASKED);
+    playAll(Order.AS_ASKED, drill -> drill, this::assertCareful);
+  }
+
+  @Test
+  void carefulTraineeGetsNinetyPercentOnCall() throws Exception {
+    playAll(CASES.stream().map(FourTraineesTest::drawCase), Order.AS_ASKED, this::assertCareful);
   }
 
   @Test
   void anotherWayAndOrderGetsNinetyPercent() throws Exception {
-    assertCareful(Order.REPAIR_FIRST);
+    playAll(Order.REPAIR_FIRST, drill -> drill, this::assertCareful);
   }
 
   @Test
@@ -93,39 +114,53 @@ class FourTraineesTest {
         (played, notes) -> softly.assertThat(played.live().passed()).as(notes).isFalse());
   }
 
-  private void assertCareful(Order order) throws Exception {
-    playAll(
-        order,
-        drill -> drill,
-        (played, notes) -> {
-          softly.assertThat(played.live().end()).as(notes).isEqualTo(DrillEnd.DONE);
-          softly.assertThat(played.live().passed()).as(notes).isTrue();
-          softly
-              .assertThat(played.live().percent())
-              .as(notes)
-              .isGreaterThanOrEqualTo(CAREFUL_PERCENT);
-          softly
-              .assertThat(played.reducer().progress().malfunctions())
-              .as(notes)
-              .allMatch(each -> each.diagnosedMicros() != null);
-          softly
-              .assertThat(played.live().lines())
-              .as(notes)
-              .noneMatch(line -> ENGLISH.format(line.why()).contains(" 0.0 s"));
-        });
+  private void assertCareful(PlayedDrill played, String notes) {
+    softly.assertThat(played.live().end()).as(notes).isEqualTo(DrillEnd.DONE);
+    softly.assertThat(played.live().passed()).as(notes).isTrue();
+    softly.assertThat(played.live().percent()).as(notes).isGreaterThanOrEqualTo(CAREFUL_PERCENT);
+    softly
+        .assertThat(played.reducer().progress().malfunctions())
+        .as(notes)
+        .allMatch(each -> each.diagnosedMicros() != null);
+    softly.assertThat(played.malfunctionsWithoutClue()).as("without a clue: " + notes).isEmpty();
+    softly
+        .assertThat(played.live().lines())
+        .as(notes)
+        .noneMatch(line -> ENGLISH.format(line.why()).contains(" 0.0 s"));
+  }
+
+  private static SeededDrill drawCase(String source) {
+    return LongStream.range(SEED, SEED + 1_000)
+        .mapToObj(seed -> new SeededDrill(OnCall.draw(seed), seed))
+        .filter(each -> each.drill().id().equals(OnCall.NAME + "-" + source))
+        .findFirst()
+        .orElseThrow();
   }
 
   private void playAll(
       Order order, UnaryOperator<Drill> adapt, BiConsumer<PlayedDrill, String> check)
       throws Exception {
+    playAll(
+        Stream.concat(
+                BuiltInDrills.NAMES.stream().map(BuiltInDrills::load),
+                BuiltInIncidents.all().stream().map(Incident::drill))
+            .map(drill -> new SeededDrill(adapt.apply(drill), SEED)),
+        order,
+        check);
+  }
+
+  private void playAll(
+      Stream<SeededDrill> drills, Order order, BiConsumer<PlayedDrill, String> check)
+      throws Exception {
     Map<String, Future<PlayedDrill>> plays = new TreeMap<>();
     try (ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE)) {
-      Stream.concat(
-              BuiltInDrills.NAMES.stream().map(BuiltInDrills::load),
-              BuiltInIncidents.all().stream().map(Incident::drill))
-          .filter(drill -> drill.id().matches(System.getProperty("drill.names", ".*")))
+      drills
+          .filter(each -> each.drill().id().matches(System.getProperty("drill.names", ".*")))
           .forEach(
-              drill -> plays.put(drill.id(), pool.submit(() -> play(adapt.apply(drill), order))));
+              each ->
+                  plays.put(
+                      each.drill().id(),
+                      pool.submit(() -> play(each.drill(), each.seed(), order))));
     }
     for (Map.Entry<String, Future<PlayedDrill>> each : plays.entrySet()) {
       PlayedDrill played = each.getValue().get();
@@ -139,15 +174,15 @@ class FourTraineesTest {
     softly.assertAll();
   }
 
-  private PlayedDrill play(Drill drill, Order order) throws Exception {
+  private PlayedDrill play(Drill drill, long seed, Order order) throws Exception {
     PlayedDrill played =
-        PlayedDrill.play(drill, SEED, directory.resolve(drill.id() + ".jsonl"), order);
+        PlayedDrill.play(drill, seed, directory.resolve(drill.id() + ".jsonl"), order);
     DrillScore score = played.live();
     log.warn(
         "{}, {}, seed {}: {}",
         order,
         drill.id(),
-        SEED,
+        seed,
         score == null
             ? played.status().obstacle()
             : "%d %%. %s Lost: %s"

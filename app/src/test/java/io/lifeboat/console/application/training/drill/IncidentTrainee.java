@@ -30,11 +30,16 @@ import org.jspecify.annotations.Nullable;
 final class IncidentTrainee implements FactListener {
   private static final int SILENT_PERIODS = 4;
 
+  /** A slow disk looks like a cut link until a write has returned and been measured. */
+  private static final long WATCH_MICROS = 12_000_000;
+
   private final DrillSession session;
   private final Map<Set<NodeId>, Integer> silentPeriods = new HashMap<>();
   private final Set<String> said = new HashSet<>();
   private TraineeFilter filter = TraineeFilter.START;
   private @Nullable NodeId receivesSnapshot;
+  private long nowMicros;
+  private @Nullable Long askedMicros;
 
   IncidentTrainee(DrillSession session) {
     this.session = session;
@@ -44,6 +49,7 @@ final class IncidentTrainee implements FactListener {
   public synchronized void onFact(FactRecord record) {
     TraineeFilter.Step step = filter.next(record);
     filter = step.filter();
+    nowMicros = record.atMicros();
     switch (step.seen() == null ? null : step.seen().fact()) {
       case Fact.Traffic traffic -> traffic.links().forEach(this::count);
       case Fact.MessageSent sent when sent.message() == MessageKind.INSTALL ->
@@ -61,15 +67,25 @@ final class IncidentTrainee implements FactListener {
     }
   }
 
-  /** Whether these rules have named the fault, so that the general ones must not guess too. */
+  /** Whether these rules have named the fault or still watch it, so that others must not guess. */
   synchronized boolean isAwaitingVerdict() {
-    return !said.isEmpty() && isAsked();
+    return (!said.isEmpty() || isWatching()) && isAsked();
   }
 
   synchronized void act() {
     if (isAsked()) {
-      diagnose(session.reducer().traineeState());
+      askedMicros = askedMicros == null ? nowMicros : askedMicros;
+      if (!isWatching()) {
+        diagnose(session.reducer().traineeState());
+      }
     }
+  }
+
+  /** On call, the question comes before the evidence is complete. */
+  private boolean isWatching() {
+    return session.drill().isOnCall()
+        && askedMicros != null
+        && nowMicros - askedMicros < WATCH_MICROS;
   }
 
   private boolean isAsked() {

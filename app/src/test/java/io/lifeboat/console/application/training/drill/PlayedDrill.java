@@ -3,18 +3,20 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
-import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /**
@@ -30,6 +32,15 @@ record PlayedDrill(
     DrillStatus status,
     List<String> notes) {
 
+  /** Those for which the debrief cannot say how one could tell. */
+  List<MalfunctionKind> malfunctionsWithoutClue() {
+    DrillProgress progress = reducer.progress();
+    return IntStream.range(0, progress.malfunctions().size())
+        .filter(i -> !progress.evidence().clues().containsKey(i))
+        .mapToObj(i -> progress.malfunctions().get(i).kind())
+        .toList();
+  }
+
   static PlayedDrill play(Drill drill, long seed, Path recording) throws Exception {
     return play(drill, seed, recording, ModelTrainee.Order.AS_ASKED);
   }
@@ -44,7 +55,6 @@ record PlayedDrill(
         ModelTrainee trainee = new ModelTrainee(cluster, session, order);
         IncidentTrainee onCall = new IncidentTrainee(session);
         HarmfulShortcuts harm = new HarmfulShortcuts(cluster, session);
-        boolean isIncident = BuiltInIncidents.NAMES.contains(drill.id());
         cluster.subscribe(trainee);
         cluster.subscribe(onCall);
         cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
@@ -53,7 +63,7 @@ record PlayedDrill(
             .pollInterval(Duration.ofMillis(150))
             .until(
                 () -> {
-                  if (isIncident
+                  if (drill.isIncident()
                       && order != ModelTrainee.Order.IDLE
                       && order != ModelTrainee.Order.NEVER_DIAGNOSES) {
                     onCall.act();
