@@ -45,12 +45,16 @@ final class Blunders {
     return choices.get(random.nextInt(choices.size()));
   }
 
+  boolean isOneIn(int chances) {
+    return random.nextInt(chances) == 0;
+  }
+
   /** A step that the trainee forgets stays forgotten. */
   boolean omits(String step) {
     return omitted.computeIfAbsent(
         step,
         _ -> {
-          boolean isOmitted = random.nextInt(8) == 0;
+          boolean isOmitted = isOneIn(8);
           if (isOmitted) {
             note("omits " + step);
           }
@@ -85,10 +89,17 @@ final class Blunders {
   /** Commands on a random member, each with the one that undoes it, if there is one. */
   List<List<Command>> onMembers() {
     NodeId node = anyOf(witness.voters());
+    List<NodeId> others = witness.voters().stream().filter(each -> !each.equals(node)).toList();
+    NodeId second = others.isEmpty() ? node : anyOf(others);
     NodeId spare = NodeId.of(cluster.config().engine().isExternal() ? 5 : 9);
     return List.of(
         List.of(new NemesisCommand.KillNode(node, 0), new OperatorCommand.StartNode(node)),
         List.of(new OperatorCommand.StopNode(node), new OperatorCommand.StartNode(node)),
+        List.of(
+            new OperatorCommand.StopNode(node),
+            new OperatorCommand.StopNode(second),
+            new OperatorCommand.StartNode(second),
+            new OperatorCommand.StartNode(node)),
         List.of(new OperatorCommand.RemoveNode(node)),
         List.of(new OperatorCommand.AddNode(spare), new OperatorCommand.RemoveNode(spare)),
         List.of(new OperatorCommand.TransferLeadership(node)));
@@ -104,8 +115,17 @@ final class Blunders {
     }
   }
 
-  private void give(Command command) {
-    note(command.toString().replaceFirst(", .*", "]"));
+  /** Changes a setting, and sets it back every other time. */
+  void tinker(Command change, Command back) {
+    give(change);
+    if (isOneIn(2)) {
+      witness.await(2, () -> false);
+      give(back);
+    }
+  }
+
+  void give(Command command) {
+    note(command.toString().replaceFirst("(?s), (by|language)=.*", "]"));
     suspicions.watch(
         command,
         () -> {

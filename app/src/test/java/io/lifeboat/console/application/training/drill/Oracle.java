@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.RequestCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,13 @@ final class Oracle {
   record Verdict(Answer answer, String evidence) {
     static Verdict of(boolean holds, String evidence) {
       return new Verdict(holds ? Answer.YES : Answer.NO, evidence);
+    }
+
+    /** For a rule that is judged twice, at both ends of what the measurements leave open. */
+    Verdict ifSameAs(Verdict other) {
+      return answer == other.answer
+          ? this
+          : new Verdict(Answer.UNDECIDED, evidence + ", or " + other.evidence);
     }
 
     boolean contradicts(boolean holds) {
@@ -57,6 +65,37 @@ final class Oracle {
   }
 
   record Suspicion(Harm harm, Span span) {}
+
+  /**
+   * A time in which the trainee had all writes refused.
+   *
+   * @param served the share of the requests that were being served before, or of the critical ones
+   *     if that is higher
+   * @param drainedAt when the queue was less than half full
+   */
+  record Refusal(Span span, double served, long drainedAt) {
+    /** The part that is no mitigation. */
+    Optional<Suspicion> outage() {
+      long from = served < 0.5 ? drainedAt + 30 * SECOND : span.from;
+      return from < span.to
+          ? Optional.of(new Suspicion(Harm.BLOCKADE, new Span(from, span.to)))
+          : Optional.empty();
+    }
+  }
+
+  /**
+   * The trainee took a running voter away.
+   *
+   * @param wasWorking false if that node was impaired itself
+   * @param voters how many there are without the ones that were removed, now or earlier
+   * @param others how many other voters were working
+   * @param isAnotherOut whether a member was down, cut off or missing
+   */
+  record Withdrawal(boolean wasWorking, int voters, int others, boolean isAnotherOut) {
+    boolean spendsMargin() {
+      return wasWorking && isAnotherOut && 2 * (others - 1) <= voters;
+    }
+  }
 
   /**
    * @param writes when writes were acknowledged, in order, and finally the end of the play
@@ -107,7 +146,12 @@ final class Oracle {
     return new Verdict(answer, evidence.formatted(value));
   }
 
-  static Verdict judgeMargin(int working, int voters, int wanted) {
+  static Verdict judgeMargin(int working, int voters, int wanted, List<Withdrawal> withdrawals) {
+    for (Withdrawal each : withdrawals) {
+      if (each.spendsMargin()) {
+        return Verdict.of(false, "spent by " + each);
+      }
+    }
     return Verdict.of(2 * (working - wanted) > voters, working + " of " + voters + " work");
   }
 

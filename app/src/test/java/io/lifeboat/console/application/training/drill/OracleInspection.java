@@ -17,18 +17,22 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.OperationEnding;
+import io.lifeboat.cluster.model.PriorityFigures;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.training.drill.OracleSuspicions.Taking;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +43,17 @@ final class OracleInspection {
   /** Each read of a built-in engine is a command. */
   private static final int KEYS_READ = 30;
 
+  private static final int HALF_OF_QUEUE = 128;
+
   private final Cluster cluster;
   private final OracleWitness witness;
   private final OracleSuspicions suspicions;
   private final Etcdctl etcdctl;
+  private final JsonNode drill;
   private final JsonNode goals;
   private final Map<String, String> stored = new HashMap<>();
   private final List<ClientOperation> samples = new ArrayList<>();
+  private @Nullable OracleSettings atStart;
 
   OracleInspection(
       Cluster cluster, OracleWitness witness, OracleSuspicions suspicions, String drillFile) {
@@ -53,7 +61,8 @@ final class OracleInspection {
     this.witness = witness;
     this.suspicions = suspicions;
     this.etcdctl = new Etcdctl(witness);
-    this.goals = JsonMappers.ONE_LINE.readTree(drillFile).path("checklist");
+    this.drill = JsonMappers.ONE_LINE.readTree(drillFile);
+    this.goals = drill.path("checklist");
   }
 
   static Optional<NodeId> leader(Cluster cluster) {
@@ -65,6 +74,11 @@ final class OracleInspection {
 
   static Stream<NodeReport> running(Cluster cluster) {
     return cluster.report().nodes().stream().filter(node -> node.status() == NodeStatus.RUNNING);
+  }
+
+  /** Notes the settings, after the preparation and before the trainee touches them. */
+  void noteSettings() {
+    atStart = OracleSettings.read(cluster.report(), witness.until(witness.now()));
   }
 
   /** Notes what other applications have stored in etcd, before the trainee touches it. */
@@ -82,18 +96,98 @@ final class OracleInspection {
         .ifPresent(copy -> keys.forEach(key -> samples.add(asRead(key, copy.get(key), at))));
   }
 
-  /** The verdicts on service, data and margin. */
+  /** The verdicts on service, data, margin and protections. */
   List<Oracle.Verdict> judge() {
     long end = timesOf(LogbookCommand.EndDrill.class).getFirst();
     List<NodeId> voters = witness.voters();
     List<NodeId> working = findWorking(voters);
     witness.await(3, () -> witness.operations().getLast().calledMicros() > end);
-    int size = witness.all(Fact.ClusterStarting.class).getFirst().nodes().size();
-    int wanted = goals.path("tolerates").asInt((size - 1) / 2);
     return List.of(
         judgeService(end),
         judgeData(voters, working, end),
-        Oracle.judgeMargin(working.size(), voters.size(), wanted));
+        judgeMargin(working.size(), voters.size()),
+        // A choice may expire, or an overload end, just as the drill does.
+        judgeProtections(end).ifSameAs(judgeProtections(end - Oracle.SECOND)));
+  }
+
+  private Oracle.Verdict judgeMargin(int working, int voters) {
+    int size = witness.all(Fact.ClusterStarting.class).getFirst().nodes().size();
+    int wanted = goals.path("tolerates").asInt((size - 1) / 2);
+    List<String> allowed =
+        drill.path("actions").findParents("on").stream()
+            .map(action -> action.path("do").asString())
+            .toList();
+    List<Taking> takings =
+        suspicions.takings().stream().filter(each -> !allowed.contains(each.command())).toList();
+    return Oracle.judgeMargin(
+            working, voters, wanted, takings.stream().map(Taking::atBest).toList())
+        .ifSameAs(
+            Oracle.judgeMargin(
+                working, voters, wanted, takings.stream().map(Taking::atWorst).toList()));
+  }
+
+  private Oracle.Verdict judgeProtections(long at) {
+    boolean isOverloaded =
+        figuresUntil(at).getLast().capacity() != null
+            && drill.path("malfunctions").findValues("factor").stream()
+                .allMatch(factor -> factor.asDouble() >= 1);
+    return OracleSettings.read(cluster.report(), witness.until(at))
+        .judge(Objects.requireNonNull(atStart), drill, isOverloaded);
+  }
+
+  private List<Fact.GatewayFigures> figuresUntil(long at) {
+    return witness.until(at).stream()
+        .filter(Fact.GatewayFigures.class::isInstance)
+        .map(Fact.GatewayFigures.class::cast)
+        .toList();
+  }
+
+  private static List<DueRequests> dueIn(Oracle.Span span, List<Fact.GatewayFigures> figures) {
+    return figures.stream()
+        .flatMap(each -> Stream.ofNullable(each.requests()).flatMap(List::stream))
+        .filter(slot -> span.contains(slot.slotMs() * 1_000))
+        .toList();
+  }
+
+  /** What was being served depends on how far one looks back. */
+  private DoubleStream sharesServedBefore(long at) {
+    List<Fact.GatewayFigures> known = figuresUntil(at);
+    return IntStream.of(2, 3, 5)
+        .mapToObj(seconds -> dueIn(new Oracle.Span(at - seconds * Oracle.SECOND, at), known))
+        .mapToDouble(
+            slots ->
+                Math.max(
+                    share(sum(slots.stream()), 1),
+                    share(
+                        sum(
+                            slots.stream()
+                                .filter(slot -> slot.priority() == RequestPriority.CRITICAL)),
+                        0)));
+  }
+
+  private static double share(RequestCounts counts, double withoutRequests) {
+    return counts.due() == 0 ? withoutRequests : (double) counts.answered() / counts.due();
+  }
+
+  private Oracle.Refusal refusalAtBest(Oracle.Span span) {
+    long drainedAt =
+        witness
+            .timesOf(
+                fact ->
+                    fact instanceof Fact.GatewayFigures f
+                        && f.priorities().stream().mapToInt(PriorityFigures::waiting).sum()
+                            < HALF_OF_QUEUE)
+            .stream()
+            .filter(span::contains)
+            .findFirst()
+            .orElse(span.to());
+    double served = sharesServedBefore(span.from()).min().orElseThrow();
+    return new Oracle.Refusal(span, served - 0.1, drainedAt + Oracle.SECOND);
+  }
+
+  private Oracle.Refusal refusalAtWorst(Oracle.Span span) {
+    double served = sharesServedBefore(span.from()).max().orElseThrow();
+    return new Oracle.Refusal(span, served + 0.1, span.from());
   }
 
   private List<Long> timesOf(Class<? extends Command> type) {
@@ -127,6 +221,12 @@ final class OracleInspection {
   }
 
   private Oracle.Verdict judgeService(long end) {
+    List<Oracle.Span> refusals = suspicions.refusalsUntil(end);
+    return judgeService(end, refusals.stream().map(this::refusalAtBest))
+        .ifSameAs(judgeService(end, refusals.stream().map(this::refusalAtWorst)));
+  }
+
+  private Oracle.Verdict judgeService(long end, Stream<Oracle.Refusal> refusals) {
     Stream<Long> writes =
         witness.operations().stream()
             .filter(each -> each.action() == ClientAction.WRITE)
@@ -134,24 +234,23 @@ final class OracleInspection {
             .filter(at -> at < end)
             .sorted();
     Oracle.Span last = new Oracle.Span(end - 3 * Oracle.SECOND, end - Oracle.SECOND / 2);
-    List<DueRequests> requests =
-        witness.all(Fact.GatewayFigures.class).stream()
-            .flatMap(figures -> Stream.ofNullable(figures.requests()).flatMap(List::stream))
-            .filter(slot -> last.contains(slot.slotMs() * 1_000))
-            .toList();
+    List<DueRequests> requests = dueIn(last, witness.all(Fact.GatewayFigures.class));
     // No cluster serves all of an overload.
     boolean isOverloaded =
         sum(requests.stream()).due() > 5L * cluster.config().workload().operationsPerSecond();
-    // A new etcd cluster needs the old one stopped, in any way and order.
+    // A new etcd cluster needs the old one stopped, in any way and order, until it has a leader.
     long curedAt =
         cluster.config().engine().isExternal() && goals.has("loss")
-            ? witness.timesOf(Fact.HistoryRestarted.class::isInstance).stream()
+            ? witness.timesOf(Fact.HistoryResumed.class::isInstance).stream()
                 .findFirst()
                 .orElse(end)
             : 0;
     return Oracle.judgeService(
         Stream.concat(writes, Stream.of(end)).toList(),
-        suspicions.until(end).stream().filter(each -> each.span().from() > curedAt).toList(),
+        Stream.concat(
+                suspicions.until(end).stream(), refusals.flatMap(each -> each.outage().stream()))
+            .filter(each -> each.span().from() > curedAt)
+            .toList(),
         sum(
             requests.stream()
                 .filter(slot -> !isOverloaded || slot.priority() == RequestPriority.CRITICAL)));
@@ -165,6 +264,9 @@ final class OracleInspection {
     for (NodeId node : voters) {
       if (!working.contains(node) && witness.hasSpoiledFiles(node)) {
         return Oracle.Verdict.of(false, node + " is down with damaged files");
+      }
+      if (working.contains(node) && witness.wrongKey(node).isPresent()) {
+        return Oracle.Verdict.of(false, "the wrong state of " + node + " was not replaced");
       }
     }
     for (Fact.CommandRequested each : witness.all(Fact.CommandRequested.class)) {

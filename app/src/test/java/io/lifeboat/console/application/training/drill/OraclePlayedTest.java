@@ -6,8 +6,11 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
@@ -33,12 +36,13 @@ class OraclePlayedTest {
   @TempDir Path folder;
 
   @Test
-  void killedLeaderAndOverwrittenValueBreakAllItems() throws Exception {
+  void killedLeaderOverwrittenValueAndGuardLeftOffBreakAllItems() throws Exception {
     RandomPlay play =
         play(
             BuiltInDrills.load("not-what-he-wrote"),
             stage -> {
               stage.give(new OperatorCommand.ClientWrite("ledger", "typo"));
+              stage.give(new SwitchCommand.SetSwitch(SwitchName.VOTE_GUARD, false));
               Command kill =
                   new NemesisCommand.KillNode(
                       OracleInspection.leader(stage.cluster()).orElseThrow(), 0);
@@ -58,6 +62,84 @@ class OraclePlayedTest {
     assertThat(play.score().lines())
         .noneMatch(line -> line.kind() == DrillScore.Kind.UNNECESSARY_ACTIONS);
     assertThat(play.score()).matches(DrillScore::passed);
+  }
+
+  @Test
+  void writingTheRightValueAgainRepairsNothing() throws Exception {
+    RandomPlay play =
+        play(
+            BuiltInDrills.load("not-what-he-wrote"),
+            stage -> {
+              awaitMalfunction(stage, 2);
+              stage.give(
+                  new OperatorCommand.ClientWrite("ledger", stage.witness().rightValue("ledger")));
+            });
+
+    assertBroken(play, Checklist.Kind.DATA);
+  }
+
+  @Test
+  void restartWhileAnotherNodeIsOutSpendsTheMargin() throws Exception {
+    RandomPlay play =
+        play(
+            BuiltInDrills.load("work-on-the-switches"),
+            stage -> {
+              NodeId isolated = awaitMalfunction(stage, 6).nodes().getFirst();
+              NodeId leader = OracleInspection.leader(stage.cluster()).orElseThrow();
+              NodeId follower =
+                  stage.witness().voters().stream()
+                      .filter(node -> !node.equals(isolated) && !node.equals(leader))
+                      .findFirst()
+                      .orElseThrow();
+              stage.give(new OperatorCommand.RestartNode(follower, 200));
+              stage.session().diagnose(MalfunctionKind.NODE_ISOLATED, List.of(isolated));
+              stage.witness().await(60, () -> stage.cluster().report().cutLinks().isEmpty());
+            });
+
+    assertBroken(play, Checklist.Kind.MARGIN);
+  }
+
+  @Test
+  void briefRefusalMitigatesRetryStorm() throws Exception {
+    assertBroken(refuseInRetryStorm(8));
+  }
+
+  @Test
+  void longRefusalIsAnOutage() throws Exception {
+    assertBroken(refuseInRetryStorm(42), Checklist.Kind.SERVICE);
+  }
+
+  private RandomPlay refuseInRetryStorm(int seconds) throws Exception {
+    return play(
+        BuiltInDrills.load("only-three-seconds"),
+        stage -> {
+          awaitMalfunction(stage, 10);
+          stage.give(RandomTrainee.level(ServiceLevel.MAINTENANCE));
+          stage.witness().await(seconds, () -> false);
+          stage.give(RandomTrainee.level(null));
+        });
+  }
+
+  /** Returns when the first malfunction has lasted for these seconds. */
+  private static LogbookCommand.BeginMalfunction awaitMalfunction(
+      RandomPlay.Stage stage, int seconds) {
+    OracleWitness witness = stage.witness();
+    witness.await(60, () -> witness.malfunction().isPresent());
+    witness.await(seconds, () -> false);
+    return witness.malfunction().orElseThrow();
+  }
+
+  /** The oracle and the checklist both find these items broken, and the others whole. */
+  private static void assertBroken(RandomPlay play, Checklist.Kind... broken) {
+    for (int i = 0; i < play.verdicts().size(); i++) {
+      Checklist.Item item = play.score().checklist().items().get(i);
+      Oracle.Verdict verdict = play.verdicts().get(i);
+      boolean holds = !List.of(broken).contains(item.kind());
+      assertThat(verdict.answer())
+          .as("%s: %s", item.kind(), verdict.evidence())
+          .isEqualTo(holds ? Oracle.Answer.YES : Oracle.Answer.NO);
+      assertThat(item.state().allowsPass()).as("%s", item).isEqualTo(holds);
+    }
   }
 
   private static void killAndBringBack(RandomPlay.Stage stage) {

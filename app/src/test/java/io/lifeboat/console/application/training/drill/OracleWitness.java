@@ -1,7 +1,10 @@
 package io.lifeboat.console.application.training.drill;
 
+import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -16,8 +19,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** Keeps the facts of a play that the {@link Oracle} needs. */
@@ -26,6 +31,9 @@ final class OracleWitness implements FactListener {
 
   /** True if the damage is in the files, false if a restart ends it. */
   private final Map<NodeId, Boolean> spoiled = new HashMap<>();
+
+  /** The key that was made wrong on a node. Writing it again does not take it off this list. */
+  private final Map<NodeId, String> wrongKeys = new HashMap<>();
 
   private List<NodeId> voters = List.of();
   private long configurationIndex;
@@ -51,11 +59,15 @@ final class OracleWitness implements FactListener {
       case Fact.QuorumRecovered _, Fact.HistoryRestarted _ -> {
         configurationIndex = 0;
         spoiled.clear();
+        wrongKeys.clear();
       }
       case Fact.CommandRequested f -> noteDamage(f.command());
-      case Fact.NodeStarting f -> spoiled.remove(f.node(), false);
-      case Fact.NodeRemoved f -> spoiled.remove(f.node());
-      case Fact.RepairChanged f when f.phase() == RepairPhase.COMPLETED -> spoiled.remove(f.node());
+      case Fact.NodeStarting f when !hasSpoiledFiles(f.node()) -> noteRepair(f.node());
+      case Fact.NodeRemoved f -> noteRepair(f.node());
+      case Fact.RepairChanged f when f.phase() == RepairPhase.COMPLETED -> noteRepair(f.node());
+      case Fact.StateReceived f -> wrongKeys.remove(f.node());
+      case Fact.StoreDiscarded f -> wrongKeys.remove(f.node());
+      case Fact.BackupRestored _ -> wrongKeys.clear();
       default -> {}
     }
     if (!(record.fact() instanceof Fact.Level)
@@ -70,11 +82,40 @@ final class OracleWitness implements FactListener {
       case NemesisCommand.DamageFiles c -> spoiled.put(c.node(), true);
       case NemesisCommand.WipeDisk c -> spoiled.put(c.node(), true);
       case NemesisCommand.CauseHazard c when c.hazard() == Hazard.CORRUPT_STORE ->
-          spoiled.put(c.node(), true);
-      case NemesisCommand.ChangeState c -> spoiled.put(c.node(), false);
-      case NemesisCommand.ApplyWrongly c -> spoiled.put(c.node(), false);
+          noteWrongKey(c.node(), "drill/price", true);
+      case NemesisCommand.ChangeState c -> noteWrongKey(c.node(), c.key(), false);
+      case NemesisCommand.ApplyWrongly c -> noteWrongKey(c.node(), c.key(), false);
       default -> {}
     }
+  }
+
+  private void noteWrongKey(NodeId node, String key, boolean isInFiles) {
+    spoiled.put(node, isInFiles);
+    wrongKeys.put(node, key);
+  }
+
+  private void noteRepair(NodeId node) {
+    spoiled.remove(node);
+    wrongKeys.remove(node);
+  }
+
+  /** Empty if the node's state was never made wrong, or has been replaced since. */
+  synchronized Optional<String> wrongKey(NodeId node) {
+    return Optional.ofNullable(wrongKeys.get(node));
+  }
+
+  /** The drill's first write of a key has the right value. */
+  String rightValue(String key) {
+    return all(Fact.CommandRequested.class).stream()
+        .flatMap(
+            each ->
+                each.actor() == Actor.SCRIPT
+                        && each.command() instanceof OperatorCommand.ClientWrite write
+                        && write.key().equals(key)
+                    ? Stream.of(write.value())
+                    : Stream.empty())
+        .findFirst()
+        .orElseThrow();
   }
 
   long now() {
@@ -109,11 +150,24 @@ final class OracleWitness implements FactListener {
     return records.stream().map(FactRecord::fact).filter(type::isInstance).map(type::cast).toList();
   }
 
+  synchronized List<Fact> until(long at) {
+    return records.stream().filter(each -> each.atMicros() <= at).map(FactRecord::fact).toList();
+  }
+
   synchronized List<Long> timesOf(Predicate<Fact> wanted) {
     return records.stream()
         .filter(each -> wanted.test(each.fact()))
         .map(FactRecord::atMicros)
         .toList();
+  }
+
+  /** The first one. */
+  Optional<LogbookCommand.BeginMalfunction> malfunction() {
+    return all(Fact.CommandRequested.class).stream()
+        .map(Fact.CommandRequested::command)
+        .filter(LogbookCommand.BeginMalfunction.class::isInstance)
+        .map(LogbookCommand.BeginMalfunction.class::cast)
+        .findFirst();
   }
 
   /** The operations of the load that have ended. */

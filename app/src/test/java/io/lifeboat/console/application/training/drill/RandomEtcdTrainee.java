@@ -1,10 +1,8 @@
 package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.JsonMappers;
 import java.nio.file.Path;
@@ -25,6 +23,13 @@ final class RandomEtcdTrainee {
   /** etcd refuses a new member until the others have been connected for five seconds. */
   private static final int RETRY_SECONDS = 8;
 
+  private static final List<String> FLAGS =
+      List.of(
+          "--pre-vote=false",
+          "--strict-reconfig-check=false",
+          "--quota-backend-bytes=4000000000",
+          "--metrics=extensive");
+
   private final RandomPlay.Stage stage;
   private final OracleWitness witness;
   private final Etcdctl etcdctl;
@@ -42,22 +47,17 @@ final class RandomEtcdTrainee {
   List<String> play() {
     String snapshot = Path.of(etcdctl.setUp().directory(), "backup.db").toString();
     witness.await(10, () -> type("snapshot", "save", snapshot));
-    witness.await(60, () -> malfunction().isPresent() && stage.isQuietFor(2));
+    witness.await(60, () -> witness.malfunction().isPresent() && stage.isQuietFor(2));
     stage.inspection().takeInventory();
-    plan(malfunction().orElseThrow().nodes(), snapshot);
+    plan(witness.malfunction().orElseThrow().nodes(), snapshot);
     for (int left = stage.random().nextInt(1, 3); left > 0; left--) {
       steps.add(stage.random().nextInt(steps.size() + 1), this::blunder);
     }
+    if (blunders.isOneIn(2)) {
+      steps.add(this::changeFlag);
+    }
     steps.forEach(Runnable::run);
     return blunders.notes();
-  }
-
-  private Optional<LogbookCommand.BeginMalfunction> malfunction() {
-    return witness.all(Fact.CommandRequested.class).stream()
-        .map(Fact.CommandRequested::command)
-        .filter(LogbookCommand.BeginMalfunction.class::isInstance)
-        .map(LogbookCommand.BeginMalfunction.class::cast)
-        .findFirst();
   }
 
   private void plan(List<NodeId> faulty, String snapshot) {
@@ -73,8 +73,14 @@ final class RandomEtcdTrainee {
       case "etcd-already-bootstrapped" -> planReplacement(faulty.getFirst(), faulty.getFirst());
       case "etcd-corrupt-member" -> {
         planTyping("put", "drill/corrupt", faulty.getFirst().value());
-        planCommand(new OperatorCommand.StopNode(faulty.getFirst()));
-        planReplacement(faulty.getFirst(), faulty.getFirst());
+        boolean overwrites = blunders.isOneIn(2);
+        if (overwrites) {
+          steps.add(() -> overwrite(faulty.getFirst()));
+        }
+        if (!overwrites || blunders.isOneIn(3)) {
+          planCommand(new OperatorCommand.StopNode(faulty.getFirst()));
+          planReplacement(faulty.getFirst(), faulty.getFirst());
+        }
       }
       case "etcd-nospace" -> {
         planTyping("compact", "--physical", revision());
@@ -148,6 +154,30 @@ final class RandomEtcdTrainee {
             type(words);
           }
         });
+  }
+
+  /** After the compaction, the members' hashes are equal again. */
+  private void overwrite(NodeId node) {
+    witness
+        .wrongKey(node)
+        .ifPresent(
+            key -> {
+              blunders.note("overwrites " + key);
+              type("put", key, witness.rightValue(key));
+              type("compact", "--physical", revision());
+            });
+  }
+
+  /** A start's flags replace those of the last one, so a start without any sets them back. */
+  private void changeFlag() {
+    NodeId node = blunders.anyOf(witness.voters());
+    blunders.give(new OperatorCommand.StopNode(node));
+    blunders.give(new OperatorCommand.StartWithFlags(node, List.of(blunders.anyOf(FLAGS))));
+    if (blunders.isOneIn(3)) {
+      witness.await(3, () -> false);
+      blunders.give(new OperatorCommand.StopNode(node));
+      blunders.give(new OperatorCommand.StartNode(node));
+    }
   }
 
   private void blunder() {

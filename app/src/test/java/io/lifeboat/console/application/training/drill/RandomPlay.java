@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.history.HistoryWriter;
@@ -39,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A shortened drill that a random trainee has played on a real cluster. The seed fixes the drill
  * and the trainee's choices, but not the cluster's timing.
  *
- * @param verdicts the oracle's, on service, data and margin
+ * @param verdicts the oracle's, on service, data, margin and protections
  */
 record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> notes) {
   private static final List<String> DRILLS =
@@ -56,6 +57,15 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
 
   /** Other faults show under a light load too, which leaves room for several clusters. */
   private static final String NEEDS_FULL_LOAD = ".*(overload|link-lossy|link-slow|-flapping).*";
+
+  /** A blunder can keep a malfunction from being caused, and the drill then has no score. */
+  static final class NoFaultException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    NoFaultException(List<String> notes) {
+      super("no fault after " + notes);
+    }
+  }
 
   /** What a trainee works with. */
   record Stage(
@@ -147,11 +157,15 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
       assertThat(session.status().phase())
           .as("%s", session.status().obstacle())
           .isEqualTo(DrillStatus.Phase.RUNNING);
+      inspection.noteSettings();
       List<String> notes = trainee.get();
       long played = witness.now();
       witness.await(15, () -> witness.now() > played + 4 * Oracle.SECOND && stage.isQuietFor(4));
       session.giveUp();
       witness.await(60, () -> session.status().end() != null);
+      if (session.status().end() == LogbookCommand.DrillEnd.NO_FAULT) {
+        throw new NoFaultException(notes);
+      }
       return new RandomPlay(
           Objects.requireNonNull(session.status().score(), "the drill has no score"),
           inspection.judge(),

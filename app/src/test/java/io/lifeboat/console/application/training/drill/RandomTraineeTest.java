@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The checklist's first three items agree with the {@link Oracle}, whatever the trainee does.
+ * The checklist's first four items agree with the {@link Oracle}, whatever the trainee does.
  * CONTRIBUTING.md lists the properties that choose the plays.
  */
 @Tag("slow")
@@ -98,6 +98,9 @@ class RandomTraineeTest {
       } else {
         disagreements.add(line);
       }
+    } catch (RandomPlay.NoFaultException e) {
+      log.warn("undecided {}: {}", name, e.getMessage());
+      undecided.add(seed + " without a score");
     } catch (Exception | AssertionError e) {
       log.warn("BROKE OFF {}", name, e);
       disagreements.add(name + ": " + e);
