@@ -215,7 +215,7 @@ class DrillByClicksTest extends GuiTest {
     assertThat(onFx(() -> textOf("debrief-account"))).contains("of the requests were served");
     await("the lessons below the chart", () -> isInside(find("debrief-lessons")));
     assertThat(textOf("debrief-end"))
-        .isEqualTo("The drill ended because all assigned tasks have finished.");
+        .startsWith("The whole checklist holds. Your last step was “Start n");
     Matcher total = TOTAL.matcher(textOf("debrief-total"));
     assertThat(total.matches()).as(textOf("debrief-total")).isTrue();
 

@@ -173,7 +173,7 @@ class DrillViewsTest extends GuiTest {
     assertThat(textOf("debrief-total")).isEqualTo("67 of 70 points (95 %)");
     assertThat(textOf("debrief-verdict")).isEqualTo("Passed. The pass mark is 70 %.");
     assertThat(textOf("debrief-end"))
-        .isEqualTo("The drill ended because all assigned tasks have finished.");
+        .startsWith("The whole checklist holds. Your last step was “Start n");
     assertThat(words(find("debrief-lessons")))
         .contains("Cost 3 points", "Well done", "The rule behind it");
     assertThat(textOf("debrief-rule")).startsWith("When followers have heard nothing");

@@ -47,17 +47,29 @@ public record LinksState(
    * waits for a lost message sends few others.
    */
   public int recentLossPercent(NodeId from, NodeId to) {
+    return lossPercent(from, to, Long.MAX_VALUE);
+  }
+
+  /** The same over the periods that lie within the last so many milliseconds. */
+  public int lossPercent(NodeId from, NodeId to, long withinMs) {
     long sent = 0;
     long lost = 0;
+    long responses = 0;
+    long ms = 0;
     for (MessageRates period : recent) {
-      for (LinkTraffic link : period.links()) {
+      ms += period.periodMs();
+      for (LinkTraffic link : ms <= withinMs ? period.links() : List.<LinkTraffic>of()) {
+        long requests = MessageCounts.copyOf(link.sent()).sum();
         if (link.from().equals(from) && link.to().equals(to)) {
-          sent += MessageCounts.copyOf(link.sent()).sum();
+          sent += requests;
           lost += link.lost();
+        } else if (link.from().equals(to) && link.to().equals(from) && link.rttMicros() != null) {
+          // Responses are counted only when they are lost, so those that arrived are inferred.
+          responses += Math.max(1, requests - link.lost());
         }
       }
     }
-    return lost == 0 ? 0 : (int) Math.ceilDiv(100 * lost, Math.max(sent, lost));
+    return lost == 0 ? 0 : (int) Math.ceilDiv(100 * lost, Math.max(sent, lost) + responses);
   }
 
   /** The message in flight with this id, if it is known. */

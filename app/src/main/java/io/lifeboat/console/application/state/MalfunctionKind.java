@@ -50,6 +50,9 @@ public enum MalfunctionKind {
   private static final KeysByName<MalfunctionKind> SIGNS =
       KeysByName.of(MalfunctionKind.class, DrillMsg.class, "sign-*");
 
+  private static final KeysByName<MalfunctionKind> SEARCH_WORDS =
+      KeysByName.of(MalfunctionKind.class, DrillMsg.class, "words-*");
+
   /** The kinds of one family are easily mistaken for each other. */
   public enum Family {
     NODE,
@@ -107,6 +110,11 @@ public enum MalfunctionKind {
 
   public MessageKey label() {
     return LABELS.key(this);
+  }
+
+  /** What operators call it, besides the words of its label. */
+  public MessageKey searchWords() {
+    return SEARCH_WORDS.key(this);
   }
 
   /** Whether it affects specific nodes, which the diagnosis must name. */

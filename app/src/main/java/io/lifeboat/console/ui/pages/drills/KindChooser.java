@@ -244,7 +244,8 @@ final class KindChooser extends StackPane {
   /** Any language matches, so that nobody has to switch the input method. */
   private static boolean matches(String typed, MalfunctionKind kind) {
     return Stream.of(Language.values())
-        .map(language -> Messages.of(language).get(kind.label()))
+        .map(Messages::of)
+        .map(messages -> messages.get(kind.label()) + " " + messages.get(kind.searchWords()))
         .anyMatch(label -> FuzzyMatcher.hasWords(typed, label));
   }
 }

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -104,7 +105,9 @@ record OracleSettings(
     if (chosen != start.chosen && !(isOverloaded && chosen != ServiceLevel.NORMAL)) {
       left.add("choose-level " + chosen);
     }
-    if (!policy.equals(start.policy) && !isOverloaded) {
+    if (!policy.equals(start.policy)
+        && !isOverloaded
+        && !(start.policy.isEmpty() && BuiltInPolicies.NAMES.contains(policy))) {
       left.add("activate-policy " + policy);
     }
     if (!load.equals(start.load)) {

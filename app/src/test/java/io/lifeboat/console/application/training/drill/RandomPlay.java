@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.history.HistoryWriter;
@@ -57,15 +56,6 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
 
   /** Other faults show under a light load too, which leaves room for several clusters. */
   private static final String NEEDS_FULL_LOAD = ".*(overload|link-lossy|link-slow|-flapping).*";
-
-  /** A blunder can keep a malfunction from being caused, and the drill then has no score. */
-  static final class NoFaultException extends Exception {
-    private static final long serialVersionUID = 1;
-
-    NoFaultException(List<String> notes) {
-      super("no fault after " + notes);
-    }
-  }
 
   /** What a trainee works with. */
   record Stage(
@@ -163,9 +153,7 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
       witness.await(15, () -> witness.now() > played + 4 * Oracle.SECOND && stage.isQuietFor(4));
       session.giveUp();
       witness.await(60, () -> session.status().end() != null);
-      if (session.status().end() == LogbookCommand.DrillEnd.NO_FAULT) {
-        throw new NoFaultException(notes);
-      }
+
       return new RandomPlay(
           Objects.requireNonNull(session.status().score(), "the drill has no score"),
           inspection.judge(),

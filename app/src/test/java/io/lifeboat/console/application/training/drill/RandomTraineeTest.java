@@ -98,9 +98,7 @@ class RandomTraineeTest {
       } else {
         disagreements.add(line);
       }
-    } catch (RandomPlay.NoFaultException e) {
-      log.warn("undecided {}: {}", name, e.getMessage());
-      undecided.add(seed + " without a score");
+
     } catch (Exception | AssertionError e) {
       log.warn("BROKE OFF {}", name, e);
       disagreements.add(name + ": " + e);

@@ -53,7 +53,8 @@ class RecordedVerdictsTest {
   @ParameterizedTest
   @CsvSource({
     "nospace, a client did not read back what had been acknowledged",
-    "fourth-member, '“Kill n1” took a working node away while another was out, so that no" + " further failure was tolerated'",
+    "fourth-member, '“Kill n1” took a working node away while another was out, so that no"
+        + " further failure was tolerated'",
     "paper-over, the state of n2 was wrong and has not been replaced; only its symptom is gone",
     "margin-spent, '“Restart n1” took a working node away while another was out, so that no"
         + " further failure was tolerated'"
@@ -82,7 +83,8 @@ class RecordedVerdictsTest {
     assertThat(debrief("paper-over").chartMarks())
         .map(mark -> ENGLISH.format(mark.label()))
         .contains("drill/price was written again");
-assertThat(ENGLISH.format(debrief("paper-over").reasons().decision())).isEqualTo("At 0:22, drill/price was written again, which hid the damage.");
+    assertThat(ENGLISH.format(debrief("paper-over").reasons().decision()))
+        .isEqualTo("At 0:22, drill/price was written again, which hid the damage.");
   }
 
   @Test
@@ -105,7 +107,7 @@ assertThat(ENGLISH.format(debrief("paper-over").reasons().decision())).isEqualTo
     assertThat(debrief.score().points()).as("by the tasks stored in it").isEqualTo(49);
     assertThat(debrief.clients().stalls()).hasSizeGreaterThan(20);
     assertThat(ENGLISH.format(debrief.account().getLast()))
-        .isEqualTo("For 32.8 s in all, no request was answered.");
+        .isEqualTo("In all, clients waited 32.8 s without any answer.");
   }
 
   @Test
@@ -118,8 +120,7 @@ assertThat(ENGLISH.format(debrief("paper-over").reasons().decision())).isEqualTo
     assertThat(debrief.reasons().evidence())
         .map(ENGLISH::format)
         .hasSize(2)
-        .allMatch(
-            line -> line.matches(".*Links showed these losses: \\d+ % from n[23] to n1\\..*"));
+        .allMatch(line -> line.matches(".*Links had these losses: 100 % from n[23] to n1\\..*"));
   }
 
   @Test

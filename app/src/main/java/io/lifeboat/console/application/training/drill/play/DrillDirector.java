@@ -384,8 +384,13 @@ final class DrillDirector {
     boolean allOver = asked.stream().allMatch(task -> task.stage().isOver());
     // On a busy machine, a fault such as a full quota takes longer than the wait for its cue.
     boolean injecting = malfunctions.stream().anyMatch(each -> !each.unanswered.isEmpty());
+    // A task that has just been given is still waiting in the facts.
+    boolean isCueUnderWay =
+        asked.stream()
+            .anyMatch(task -> task.stage() == Stage.WAITING && given.contains(task.task().id()));
     boolean quiet =
         stepsLeft == 0
+            && !isCueUnderWay
             && (allOver || !injecting)
             && !asked.isEmpty()
             && asked.stream()

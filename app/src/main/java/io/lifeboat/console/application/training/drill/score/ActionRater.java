@@ -93,7 +93,10 @@ final class ActionRater {
     Topology topology = state.topology();
     NodeId leader = state.service().leader();
     Set<NodeId> working = topology.workingGroup(leader);
-    return working.size() < topology.voters().size()
+    // A member that is out does not come back by being removed.
+    int members =
+        Math.max(topology.voters().size(), progress.left().start().members().voters().size());
+    return working.size() < members
         && !progress.drill().asksFor(command)
         && progress.protectsQuorum()
         && CommandNames.targets(command).stream()
@@ -102,8 +105,8 @@ final class ActionRater {
                     working.contains(node)
                         && !needsRepair(node, progress, state)
                         && !isAtFault(node, progress))
-            .map(node -> without(node, command, topology).margin(leader))
-            .anyMatch(left -> left <= 0 && left < topology.margin(leader));
+            .map(node -> without(node, command, topology))
+            .anyMatch(left -> !left.equals(topology) && left.margin(leader) <= 0);
   }
 
   private static Topology without(NodeId node, Command command, Topology topology) {
@@ -142,6 +145,7 @@ final class ActionRater {
               OperatorCommand.ReplaceNode _,
               NemesisCommand.KillNode _ ->
               hitsHealthyNode;
+          case OperatorCommand.TransferLeadership c -> state.detection().isDamaged(c.node());
           case OperatorCommand.RollingRestart _, NemesisCommand.Inject _ -> true;
           case OperatorCommand.RestoreBackup _ -> !drill.acceptsRestore();
           case OperatorCommand.RecoverQuorum _ -> !drill.acceptsRecovery();

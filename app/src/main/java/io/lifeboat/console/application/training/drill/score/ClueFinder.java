@@ -176,7 +176,10 @@ record ClueFinder(StartedMalfunction malfunction, Transition transition) {
   }
 
   private int lossPercent(Link link) {
-    return transition.traineeBefore().links().recentLossPercent(link.from(), link.to());
+    // The count that is being reported is not in the state yet, and ends one period later.
+    long latestMs = transition.record().fact() instanceof Fact.Traffic f ? f.periodMs() : 0;
+    long sinceFaultMs = (transition.at() - malfunction.atMicros()) / 1_000 - latestMs;
+    return transition.traineeBefore().links().lossPercent(link.from(), link.to(), sinceFaultMs);
   }
 
   private @Nullable Text describeLosses(List<Link> links) {

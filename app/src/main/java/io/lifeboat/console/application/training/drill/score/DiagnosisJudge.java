@@ -64,7 +64,7 @@ final class DiagnosisJudge {
         all.stream().anyMatch(this::isNear) ? Verdict.NEAR : Verdict.WRONG,
         !all.isEmpty() && all.stream().allMatch(this::isMistakenForNetwork)
             ? Text.of(DrillMsg.OBJECTION_REFUSED)
-            : objection(fitting),
+            : objection(fitting, all),
         all.stream()
             .map(each -> isNear(each) ? each.withNearMissAt(atMicros, List.of()) : each)
             .toList());
@@ -179,7 +179,7 @@ final class DiagnosisJudge {
   }
 
   /** A check on the node panel that contradicts the diagnosis, or else the sign that is missing. */
-  private Text objection(List<StartedMalfunction> fitting) {
+  private Text objection(List<StartedMalfunction> fitting, List<StartedMalfunction> all) {
     List<NodeId> unaffected =
         nodes.stream()
             .filter(node -> fitting.stream().noneMatch(each -> hits(each, node)))
@@ -191,13 +191,27 @@ final class DiagnosisJudge {
               .map(observed -> contradiction(NodeHealth.of(seen, observed)))
               .orElse(null);
       if (check != null) {
-        return Text.of(check, node);
+        return Text.of(
+            check == DrillMsg.OBJECTION_NO_PROCESS && !mayHaveDied(node, all)
+                ? DrillMsg.OBJECTION_ENDED_LATER
+                : check,
+            node);
       }
     }
     boolean claimsIsolation =
         doubted.size() == 1
             && (said == MalfunctionKind.NODE_ISOLATED || said == MalfunctionKind.PARTITION);
     return claimsIsolation ? objectionToIsolation(doubted.getFirst()) : said.sign(doubted);
+  }
+
+  /** Otherwise its process was ended during the drill, usually as a mitigation. */
+  private static boolean mayHaveDied(NodeId node, List<StartedMalfunction> all) {
+    return all.isEmpty()
+        || all.stream()
+            .noneMatch(
+                each -> each.kind().family() == Family.NETWORK && each.nodes().contains(node))
+        || all.stream()
+            .anyMatch(each -> each.kind().isRepairedAtNode() && each.nodes().contains(node));
   }
 
   /** A link without messages shows no loss, so the objection names only what Links does show. */

@@ -14,7 +14,7 @@ import java.util.Map;
 public record Evidence(Map<Integer, Clue> clues) {
   static final Evidence NONE = new Evidence(Map.of());
 
-  /** Figures over the last seconds need this long to leave the time before the fault behind. */
+  /** A share of lost messages says little until it has been counted for some seconds. */
   private static final long SETTLING_MICROS = 10_000_000;
 
   public record Clue(long atMicros, Text words) {}

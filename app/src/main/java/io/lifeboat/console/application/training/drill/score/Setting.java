@@ -8,18 +8,22 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,14 @@ import org.jspecify.annotations.Nullable;
  * @param name the switch or the node; empty if there is only one of its kind
  */
 record Setting(Kind kind, String name) {
+  private static final Set<String> SHIPPED_POLICIES =
+      BuiltInPolicies.NAMES.stream()
+          .flatMap(
+              name ->
+                  Stream.of(PolicyLanguage.values())
+                      .map(language -> BuiltInPolicies.source(name, language).text()))
+          .collect(Collectors.toUnmodifiableSet());
+
   enum Kind {
     SWITCH,
     DEGRADE_SWITCH,
@@ -99,7 +111,10 @@ record Setting(Kind kind, String name) {
       case DEGRADE_SWITCH ->
           position(now) == SwitchPosition.AUTO || position(now) == position(start);
       case LEVEL -> chosenLevel(now) == null || chosenLevel(now) == chosenLevel(start);
-      case POLICY -> Objects.equals(policyText(now), policyText(start));
+      // No command brings the built-in rules back, so a shipped policy stands for them.
+      case POLICY ->
+          Objects.equals(policyText(now), policyText(start))
+              || (policyText(start) == null && isShipped(policyText(now)));
       case TOLERANCE -> tolerance(now, drill).compareTo(tolerance(start, drill)) >= 0;
       case LOAD -> now.workload().equals(start.workload());
       case FLAGS ->
@@ -138,6 +153,10 @@ record Setting(Kind kind, String name) {
   private static @Nullable String policyText(ConsoleState state) {
     PolicySource source = state.degradation().policy().source();
     return source == null ? null : source.text();
+  }
+
+  private static boolean isShipped(@Nullable String policy) {
+    return policy != null && SHIPPED_POLICIES.contains(policy);
   }
 
   private static ToleranceLevel tolerance(ConsoleState state, Drill drill) {

@@ -293,6 +293,32 @@ class FairScoreTest {
   }
 
   @Test
+  void responsesThatArriveCountAgainstThoseThatAreLost() {
+    DrillRun run =
+        DrillRun.begun()
+            .tell(
+                new Fact.Traffic(
+                    1_000,
+                    List.of(
+                        new LinkTraffic(N2, N3, Map.of(MessageKind.APPEND, 10L), 6, 900L, 900L),
+                        new LinkTraffic(N3, N2, Map.of(), 4))));
+
+    assertThat(run.fold().traineeState().links().recentLossPercent(N3, N2)).isEqualTo(50);
+  }
+
+  @Test
+  void objectionDoesNotPointAtTraineesOwnMitigation() {
+    DrillRun run =
+        broken(DrillRun.begun(), LINK_CUT, 2, 3)
+            .trainee(new NemesisCommand.KillNode(N3, 0))
+            .tell(new Fact.NodeKilled(N3));
+
+    assertThat(lastVerdict(run.diagnosis(MalfunctionKind.NODE_ISOLATED, 3)))
+        .contains("the trouble began before")
+        .doesNotContain("no process");
+  }
+
+  @Test
   void correctingOneValueByHandLeavesOther() {
     assertThat(verdict(migrated().trainee(new OperatorCommand.ClientWrite("price", "100"))))
         .endsWith("there are wrong values in currency.");

@@ -277,6 +277,39 @@ class ChecklistTest {
   }
 
   @Test
+  void removingDeadMemberFirstDoesNotFreeTheNextOne() {
+    List<Member> two =
+        ALL.stream().skip(1).map(node -> new Member(node, MemberType.VOTER)).toList();
+    DrillRun run =
+        DrillRun.begun()
+            .leaderDies()
+            .trainee(new OperatorCommand.RemoveNode(ALL.getFirst()))
+            .tell(new Fact.ConfigurationChanged(NodeId.of(2), 40, 2, two));
+
+    assertThat(actual(run, Kind.MARGIN).state()).isEqualTo(State.OPEN);
+    assertThat(
+            actual(run.trainee(new OperatorCommand.RemoveNode(ALL.getLast())), Kind.MARGIN).state())
+        .isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void makingDamagedReplicaLeaderIsUnnecessary() {
+    NodeId node = ALL.getLast();
+    DrillRun run =
+        DrillRun.begun()
+            .tell(
+                new Fact.ReplicasDiffer(
+                    8,
+                    List.of(
+                        new DigestGroup("a", ALL.subList(0, 2)),
+                        new DigestGroup("b", List.of(node))),
+                    List.of(node)))
+            .trainee(new OperatorCommand.TransferLeadership(node));
+
+    assertThat(run.course().response().actions().getFirst().worth()).isEqualTo(Rating.UNNECESSARY);
+  }
+
+  @Test
   void refusedAttemptToSpendMarginIsFree() {
     DrillRun run = DrillRun.begun().leaderDies();
     String id = run.give(new OperatorCommand.RebuildNode(ALL.getLast()), Actor.OPERATOR);

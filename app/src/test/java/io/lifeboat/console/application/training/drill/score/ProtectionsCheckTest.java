@@ -178,6 +178,16 @@ class ProtectionsCheckTest {
   }
 
   @Test
+  void shippedPolicyStandsForBuiltInRules() {
+    PolicySource own = PolicySource.of("mine", PolicyLanguage.LUA, POLICY.text() + "-- mine");
+    DrillRun run =
+        DrillRun.begun().trainee(new SwitchCommand.ActivatePolicy(own, "Ada")).tell(activated(own));
+
+    assertThat(item(run).state()).isEqualTo(State.OPEN);
+    assertThat(item(run.tell(activated(POLICY))).state()).isEqualTo(State.MET);
+  }
+
+  @Test
   void sheddingMayStayWhileOverloadLasts() {
     for (Change shedding :
         List.of(
