@@ -47,18 +47,19 @@ public record LinksState(
    * waits for a lost message sends few others.
    */
   public int recentLossPercent(NodeId from, NodeId to) {
-    return lossPercent(from, to, Long.MAX_VALUE);
+    return lossPercent(from, to, 0);
   }
 
-  /** The same over the periods that lie within the last so many milliseconds. */
-  public int lossPercent(NodeId from, NodeId to, long withinMs) {
+  /** The same over the recent periods from this number on. */
+  public int lossPercent(NodeId from, NodeId to, long firstPeriod) {
     long sent = 0;
     long lost = 0;
     long responses = 0;
-    long ms = 0;
+
     for (MessageRates period : recent) {
-      ms += period.periodMs();
-      for (LinkTraffic link : ms <= withinMs ? period.links() : List.<LinkTraffic>of()) {
+
+      for (LinkTraffic link :
+          period.number() >= firstPeriod ? period.links() : List.<LinkTraffic>of()) {
         long requests = MessageCounts.copyOf(link.sent()).sum();
         if (link.from().equals(from) && link.to().equals(to)) {
           sent += requests;

@@ -21,8 +21,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Looks for the sign of one malfunction in a fact, and in the state that the trainee saw. */
-record ClueFinder(StartedMalfunction malfunction, Transition transition) {
+/**
+ * Looks for the sign of one malfunction in a fact, and in the state that the trainee saw.
+ *
+ * @param firstPeriod the first count of messages that began after the malfunction
+ */
+record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition transition) {
   /** Far above a round trip on one machine. */
   private static final long SLOW_MICROS = 40_000;
 
@@ -176,10 +180,7 @@ record ClueFinder(StartedMalfunction malfunction, Transition transition) {
   }
 
   private int lossPercent(Link link) {
-    // The count that is being reported is not in the state yet, and ends one period later.
-    long latestMs = transition.record().fact() instanceof Fact.Traffic f ? f.periodMs() : 0;
-    long sinceFaultMs = (transition.at() - malfunction.atMicros()) / 1_000 - latestMs;
-    return transition.traineeBefore().links().lossPercent(link.from(), link.to(), sinceFaultMs);
+    return transition.traineeBefore().links().lossPercent(link.from(), link.to(), firstPeriod);
   }
 
   private @Nullable Text describeLosses(List<Link> links) {

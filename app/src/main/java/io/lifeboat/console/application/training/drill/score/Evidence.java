@@ -5,14 +5,16 @@ import io.lifeboat.console.application.training.drill.score.DrillReducer.Transit
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What told each malfunction from similar ones in this run, on the pages that a trainee has.
  *
  * @param clues by the position of the malfunction; one that showed nothing has none
+ * @param firstPeriods for each malfunction, the first count of messages that began after it
  */
-public record Evidence(Map<Integer, Clue> clues) {
-  static final Evidence NONE = new Evidence(Map.of());
+public record Evidence(Map<Integer, Clue> clues, List<Long> firstPeriods) {
+  static final Evidence NONE = new Evidence(Map.of(), List.of());
 
   /** A share of lost messages says little until it has been counted for some seconds. */
   private static final long SETTLING_MICROS = 10_000_000;
@@ -21,20 +23,26 @@ public record Evidence(Map<Integer, Clue> clues) {
 
   public Evidence {
     clues = Map.copyOf(clues);
+    firstPeriods = List.copyOf(firstPeriods);
   }
 
   Evidence next(List<StartedMalfunction> malfunctions, Transition transition) {
     Evidence next = this;
+    if (firstPeriods.size() < malfunctions.size()) {
+      // The count that is running began before the fault.
+      long first = transition.traineeBefore().traffic().number() + 2;
+      next = new Evidence(clues, Stream.concat(firstPeriods.stream(), Stream.of(first)).toList());
+    }
     for (int i = 0; i < malfunctions.size(); i++) {
       StartedMalfunction each = malfunctions.get(i);
       Text words =
           !clues.containsKey(i) || isSettling(each, transition)
-              ? new ClueFinder(each, transition).find()
+              ? new ClueFinder(each, next.firstPeriods.get(i), transition).find()
               : null;
       if (words != null) {
         Map<Integer, Clue> more = new HashMap<>(next.clues);
         more.put(i, new Clue(transition.at(), words));
-        next = new Evidence(more);
+        next = new Evidence(more, next.firstPeriods);
       }
     }
     return next;
