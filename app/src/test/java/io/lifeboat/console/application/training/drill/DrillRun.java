@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.training.drill;
 
-
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;

@@ -92,7 +92,19 @@ public record Reasons(@Nullable Text decision, List<Text> evidence) {
         .map(
             each ->
                 Text.of(
-                    DrillMsg.DECIDED_BY_ACTION, each.quoted(), clock(each.atMicros(), progress))).or(() -> progress.data().maskingWrite().map(write -> Text.of(DrillMsg.DECIDED_BY_WRITE, write.words(), clock(write.atMicros(), progress)))).orElse(null);
+                    DrillMsg.DECIDED_BY_ACTION, each.quoted(), clock(each.atMicros(), progress)))
+        .or(
+            () ->
+                progress
+                    .data()
+                    .maskingWrite()
+                    .map(
+                        write ->
+                            Text.of(
+                                DrillMsg.DECIDED_BY_WRITE,
+                                write.words(),
+                                clock(write.atMicros(), progress))))
+        .orElse(null);
   }
 
   private static Text describe(DrillScore.Line line, DrillProgress progress) {

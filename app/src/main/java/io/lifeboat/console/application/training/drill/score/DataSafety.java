@@ -1,9 +1,8 @@
 package io.lifeboat.console.application.training.drill.score;
 
-import java.util.Optional;
-
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +20,11 @@ public record DataSafety(
     @Nullable TraineeAction riskedBy) {
 
   /** The write from a terminal that hides damage which is still there. */
-public Optional<ObservedStore.Change> maskingWrite() { return Optional.ofNullable(masked.outsideWrite()).filter(_ -> !masked.nodes(copies).isEmpty()); }
+  public Optional<ObservedStore.Change> maskingWrite() {
+    return Optional.ofNullable(masked.outsideWrite()).filter(_ -> !masked.nodes(copies).isEmpty());
+  }
 
-static DataSafety atStart(Drill drill, ConsoleState state) {
+  static DataSafety atStart(Drill drill, ConsoleState state) {
     return new DataSafety(
         IntactReplicaTracker.ALL_INTACT,
         StoredValues.atStart(drill, state),

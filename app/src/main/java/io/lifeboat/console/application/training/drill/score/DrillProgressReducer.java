@@ -179,7 +179,11 @@ final class DrillProgressReducer {
           was.data()
               .store()
               .findRewritten(f)
-              .forEach(key -> masked = masked.withWrite(key, transition.at(), null, was.drill(), intactReplicas));
+              .forEach(
+                  key ->
+                      masked =
+                          masked.withWrite(
+                              key, transition.at(), null, was.drill(), intactReplicas));
       case Fact.HistoryResumed f -> values = values.withRollback(isNeedlessLoss(f));
       case Fact.KeysDeleted f -> values = values.withDeleted(f.keys(), was.drill());
       case Fact.KeysOverwritten f -> values = values.withOverwritten(f.keys(), was.drill());
@@ -398,7 +402,8 @@ final class DrillProgressReducer {
           && f.outcome() instanceof Outcome.Ok
           && action.command() instanceof OperatorCommand.ClientWrite write) {
         onWrite(write);
-        masked = masked.withWrite(write.key(), transition.at(), action, was.drill(), intactReplicas);
+        masked =
+            masked.withWrite(write.key(), transition.at(), action, was.drill(), intactReplicas);
       }
     }
     intactReplicas

@@ -1,14 +1,13 @@
 package io.lifeboat.console.application.training.drill.score;
 
-import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.text.DrillMsg;
-
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillKeys;
 import io.lifeboat.console.application.training.drill.score.IntactReplicaTracker.Defect;
@@ -29,7 +28,11 @@ import org.jspecify.annotations.Nullable;
  * @param outsideWrite the first such write that came from a terminal, or null
  */
 record MaskedDamage(
-    NodeSet restartable, NodeSet overwritten, Set<String> struckKeys, List<TraineeAction> writes, ObservedStore.@Nullable Change outsideWrite) {
+    NodeSet restartable,
+    NodeSet overwritten,
+    Set<String> struckKeys,
+    List<TraineeAction> writes,
+    ObservedStore.@Nullable Change outsideWrite) {
   static final MaskedDamage NONE =
       new MaskedDamage(NodeSet.NONE, NodeSet.NONE, Set.of(), List.of(), null);
 
@@ -40,7 +43,8 @@ record MaskedDamage(
       case Fact.CommandRequested f when f.command() instanceof NemesisCommand.ApplyWrongly c ->
           withStruckKey(Objects.requireNonNullElse(c.key(), ""));
       case Fact.NodeStarting f ->
-          new MaskedDamage(restartable.minus(f.node()), overwritten, struckKeys, writes, outsideWrite);
+          new MaskedDamage(
+              restartable.minus(f.node()), overwritten, struckKeys, writes, outsideWrite);
       case Fact.StateReceived f -> replaced(f.node());
       case Fact.StoreDiscarded f -> replaced(f.node());
       case Fact.NodeRemoved f -> replaced(f.node());
@@ -58,7 +62,11 @@ record MaskedDamage(
 
   /** After somebody other than the drill and its load has written this key. */
   MaskedDamage withWrite(
-      String key, long atMicros, @Nullable TraineeAction action, Drill drill, IntactReplicaTracker copies) {
+      String key,
+      long atMicros,
+      @Nullable TraineeAction action,
+      Drill drill,
+      IntactReplicaTracker copies) {
     NodeSet inMemory = copies.nodesWith(Defect.MEMORY);
     NodeSet inStore = copies.nodesWith(Defect.STORE);
     if ((inMemory.isEmpty() && inStore.isEmpty())
@@ -69,7 +77,10 @@ record MaskedDamage(
         restartable.or(inMemory),
         overwritten.or(inStore),
         struckKeys,
-        Stream.concat(writes.stream(), Stream.ofNullable(action)).toList(), outsideWrite == null && action == null ? new ObservedStore.Change(atMicros, Text.of(DrillMsg.OBSERVED_REWRITTEN, key)) : outsideWrite);
+        Stream.concat(writes.stream(), Stream.ofNullable(action)).toList(),
+        outsideWrite == null && action == null
+            ? new ObservedStore.Change(atMicros, Text.of(DrillMsg.OBSERVED_REWRITTEN, key))
+            : outsideWrite);
   }
 
   /** The nodes that look intact by now. */
@@ -81,10 +92,15 @@ record MaskedDamage(
 
   private MaskedDamage withStruckKey(String key) {
     return new MaskedDamage(
-        restartable, overwritten, Set.copyOf(Sets.union(struckKeys, Set.of(key))), writes, outsideWrite);
+        restartable,
+        overwritten,
+        Set.copyOf(Sets.union(struckKeys, Set.of(key))),
+        writes,
+        outsideWrite);
   }
 
   private MaskedDamage replaced(NodeId node) {
-    return new MaskedDamage(restartable.minus(node), overwritten.minus(node), struckKeys, writes, outsideWrite);
+    return new MaskedDamage(
+        restartable.minus(node), overwritten.minus(node), struckKeys, writes, outsideWrite);
   }
 }

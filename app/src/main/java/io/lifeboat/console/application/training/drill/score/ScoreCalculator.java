@@ -287,7 +287,10 @@ public final class ScoreCalculator {
         progress.unservedMicros(progress.time().nowMicros()),
         progress.outages().writesRefusedMicros(),
         progress.drill().isOnCall()
-            ? progress.time().holds().pausedMicros(progress.time().begunMicros(), progress.time().nowMicros())
+            ? progress
+                .time()
+                .holds()
+                .pausedMicros(progress.time().begunMicros(), progress.time().nowMicros())
             : 0);
   }
 
