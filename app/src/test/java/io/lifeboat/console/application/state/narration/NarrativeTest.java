@@ -136,6 +136,7 @@ class NarrativeTest {
     facts.add(new Fact.KeysOverwritten(List.of("drill/price")));
     facts.add(new Fact.KeyChanged("drill/price", "7", true));
     facts.add(new Fact.KeyChanged("drill/price", null, false));
+    facts.add(new Fact.StoreDiscarded(N2));
     return facts;
   }
 
