@@ -58,7 +58,7 @@ public record DrillScore(
   /**
    * Durations in microseconds; null for events that did not happen.
    *
-   * @param acknowledgeMicros from the first alarm after a malfunction to its acknowledgement
+   * @param acknowledgeMicros how long the first acknowledged alarm after a malfunction waited
    * @param diagnoseMicros from the first malfunction to its correct diagnosis
    * @param restoreMicros from the first malfunction until the cluster met the last completed task
    *     that restores something
