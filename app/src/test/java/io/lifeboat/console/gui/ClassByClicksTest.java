@@ -107,7 +107,7 @@ class ClassByClicksTest extends ClassConsoleTest {
             return null;
           });
       click("class-start");
-      await("the case", () -> orders.contains(OnCall.draw(42).id()));
+      await("the case", () -> orders.contains(OnCall.IN_CONSOLE.draw(42).id()));
       await(
           "the round",
           () -> isThere("class-state") && textOf("class-state").equals("On call · seed 42"));

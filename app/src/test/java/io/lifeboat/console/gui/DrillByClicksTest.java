@@ -172,7 +172,7 @@ class DrillByClicksTest extends GuiTest {
   void playsOnCallWithPause() throws Exception {
     long seed =
         LongStream.range(1, 1_000)
-            .filter(each -> OnCall.draw(each).id().equals("on-call-the-leader-dies"))
+            .filter(each -> OnCall.IN_CONSOLE.draw(each).id().equals("on-call-the-leader-dies"))
             .findFirst()
             .orElseThrow();
     openConsole();

@@ -82,7 +82,7 @@ public enum CommandKind {
       on(NODES, SlowDisk.class)
           .in(Family.PROCESSES)
           .takes(whole("delayMs", 1, SlowDisk.LONGEST_DELAY_MS, SlowDisk.USUAL_DELAY_MS))
-          .when(RUNNING, EMBEDDED)),
+          .when(RUNNING)),
 
   // Links
   ISOLATE(
@@ -203,6 +203,17 @@ public enum CommandKind {
   REFUSE_CONNECTIONS(hazard().when(RUNNING)),
   SMALL_QUOTA(hazard().when(RUNNING).effect(PAUSES_NODE)),
   CORRUPT_STORE(hazard().when(RUNNING)),
+
+  // Only with an external engine
+  STARVE_HOST(
+      on(NODE, NemesisCommand.StarveHost.class)
+          .takes(whole("pauseMs", 10, 10_000, 300))
+          .when(RUNNING)),
+  TEAR_STORE(on(NODE, NemesisCommand.TearStore.class).when(MEMBER).effect(STOPS_NODE)),
+  GROW_STORE(
+      on(CLUSTER, NemesisCommand.GrowStore.class)
+          .takes(
+              whole("megabytes", 0, 1_000, 0), whole("bytesPerSecond", 8_000, 2_000_000, 256_000))),
 
   // Healing
   RENEW_CERTIFICATES(on(CLUSTER, OperatorCommand.RenewCertificates.class).when(TLS)),

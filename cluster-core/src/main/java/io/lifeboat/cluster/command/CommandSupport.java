@@ -38,4 +38,9 @@ public interface CommandSupport {
   default Optional<Phrase> unavailableReason() {
     return Optional.empty();
   }
+
+  /** Why this machine cannot carry out a command that the engine offers; empty when it can. */
+  default Optional<Explanation> unavailableReason(Command command) {
+    return Optional.empty();
+  }
 }

@@ -65,6 +65,22 @@ public enum Explanation implements Template {
   ETCD_PRE_VOTE_FLAG("with etcd this is a flag; start a member with --pre-vote=false"),
   ETCD_NO_GUARDS("this switch belongs to Lifeboat's own engines; etcd runs unchanged"),
   ETCD_CANNOT_SUSPEND("this system cannot suspend an etcd process"),
+  ETCD_TLS_AT_START(
+      "etcd has TLS exactly if it starts at the tolerance level high; start a new cluster to change"
+          + " that"),
+  ETCD_NO_PEER_TLS(
+      "the members of this etcd talk without TLS, so faults of keys and clocks are not offered"),
+  ETCD_NEEDS_LINUX("the disk of an etcd member can be slowed only on Linux"),
+  ETCD_NO_STRACE("a slow disk needs the program strace; install it, and start Lifeboat again"),
+  ETCD_CANNOT_TRACE(
+      "a slow disk needs strace 4.22 or later and the permission to trace a process; check"
+          + " kernel.yama.ptrace_scope, or give the container SYS_PTRACE"),
+  HOST_STARVED("the process of {0} was stopped for {1#} ms"),
+  STORE_TORN("the database file of {0} was cut short"),
+  WRITER_ACTIVE("a client is already making the store grow"),
+  WRITER_RUNS("a client keeps overwriting the keys under {0}"),
+  WRITER_STOPPED("the writer of {0} was told to stop"),
+  CERTIFICATE_REPLACED("{0} serves a new certificate"),
   ETCD_EXITED("etcd exited: {0}"),
   ETCD_REFUSED("etcd refused: {0}"),
   ETCD_NO_SPACE("etcd refuses writes: database space exceeded"),

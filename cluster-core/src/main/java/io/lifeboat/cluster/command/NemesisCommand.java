@@ -61,6 +61,34 @@ public sealed interface NemesisCommand extends Command {
     public static final int LONGEST_DELAY_MS = 60_000;
   }
 
+  /** Stops the process of an external engine's member for this long, again and again. */
+  @JsonTypeName("starve-host")
+  record StarveHost(NodeId node, int pauseMs, long durationMs) implements Inject {}
+
+  /** Kills a member of an external engine, and cuts its database file short. */
+  @JsonTypeName("tear-store")
+  record TearStore(NodeId node) implements Inject {
+    @Override
+    public long durationMs() {
+      return 0;
+    }
+  }
+
+  /**
+   * Starts a client that overwrites its keys in an external engine's store, whose history then
+   * grows.
+   *
+   * @param megabytes what it writes at once, before it keeps to its rate
+   */
+  @JsonTypeName("grow-store")
+  record GrowStore(int megabytes, int bytesPerSecond, long durationMs) implements Inject {
+    /** Several applications have their prefixes below this one. */
+    public static final String PREFIX = "apps/";
+
+    /** The client stops when this key holds its prefix. */
+    public static final String STOP_KEY = "drill/stop";
+  }
+
   /** Freezes a node: no message goes in or out, its threads wait, and its memory is kept. */
   @JsonTypeName("freeze")
   record FreezeNode(NodeId node, long durationMs) implements Inject {}

@@ -25,6 +25,13 @@ public final class NotOffered {
     return by(engine, command).or(() -> Optional.ofNullable(by(placement, command)));
   }
 
+  /** Like {@link #by}, and also if this machine lacks a program or a permission for it. */
+  public static Optional<Explanation> here(
+      EngineKind engine, Placement placement, Command command) {
+    return by(engine, placement, command)
+        .or(() -> CommandSupport.of(engine).unavailableReason(command));
+  }
+
   /** Why the usual engine of the algorithm does not offer the command. */
   public static Optional<Explanation> by(
       Algorithm algorithm, Placement placement, Command command) {
@@ -79,12 +86,11 @@ public final class NotOffered {
       EngineKind engine, ToleranceLevel level, Placement placement) {
     return CommandSupport.of(engine)
         .refusalReason(placement)
-        .or(() -> by(engine, new SwitchCommand.SetTolerance(level)))
         .map(reason -> reason.of())
         .or(CommandSupport.of(engine)::unavailableReason);
   }
 
-  /** Whether the engine can run at this tolerance level. */
+  /** Whether a running cluster of the engine can change to this level. It can start with any. */
   public static boolean offers(EngineKind engine, ToleranceLevel level) {
     return by(engine, new SwitchCommand.SetTolerance(level)).isEmpty();
   }
@@ -104,5 +110,12 @@ public final class NotOffered {
   /** The switches that a tolerance level turns on with the usual engine of the algorithm. */
   public static Set<SwitchName> switchesOf(Algorithm algorithm, ToleranceLevel level) {
     return switchesOf(EngineKind.of(algorithm), level);
+  }
+
+  /**
+   * Why a cluster that has TLS cannot turn it off: it is fixed if it cannot be turned on either.
+   */
+  public static Optional<Explanation> endOfTls(EngineKind engine) {
+    return by(engine, new SwitchCommand.SetTolerance(ToleranceLevel.HIGH));
   }
 }

@@ -22,6 +22,9 @@ public non-sealed interface EmbeddedEngine extends Engine {
   default Optional<Explanation> refusalReason(Command command) {
     boolean isRefused =
         command instanceof OperatorCommand.StartWithFlags
+            || command instanceof NemesisCommand.StarveHost
+            || command instanceof NemesisCommand.TearStore
+            || command instanceof NemesisCommand.GrowStore
             || (command instanceof NemesisCommand.CauseHazard c
                 && (c.hazard() == Hazard.SMALL_QUOTA || c.hazard() == Hazard.CORRUPT_STORE))
             || (command instanceof SwitchCommand.SetSwitch set

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.storage.keyvalue.Versioned;
@@ -52,6 +53,26 @@ public interface ExternalCluster extends AutoCloseable {
     void onResumed(NodeId leader, Map<String, Versioned> found);
   }
 
+  /** The certificates on the members' client ports. Users can replace their files. */
+  interface Certificates {
+    void expireIn(NodeId node, long seconds) throws IOException;
+
+    void renew(NodeId node) throws IOException;
+
+    /**
+     * Whether clients accept the member with another certificate than that of {@link #expireIn}.
+     */
+    boolean isReplaced(NodeId node);
+  }
+
+  /**
+   * A client that writes too much.
+   *
+   * @param started completes when it has reached its steady rate
+   * @param stopped completes when a user has told it to stop; cancelling it stops the client
+   */
+  record Writer(String prefix, CompletableFuture<Void> started, CompletableFuture<Void> stopped) {}
+
   /** Call this before a member is opened. */
   void setHistoryListener(HistoryListener listener);
 
@@ -89,6 +110,21 @@ public interface ExternalCluster extends AutoCloseable {
 
   /** Changes one value in the database file of a running member. */
   CompletableFuture<StateCorruptor.Change> corruptStore(NodeId node);
+
+  /** Cuts the database file of a member short. Its process must have ended. */
+  void tearStore(NodeId node) throws IOException;
+
+  Writer startWriter(NemesisCommand.GrowStore command);
+
+  /**
+   * Stops this process for that long, again and again; 0 ends that.
+   *
+   * @return how many milliseconds the first stop took
+   */
+  CompletableFuture<Long> starve(NodeProcess process, int pauseMs);
+
+  /** Empty if clients connect without TLS. */
+  Optional<Certificates> certificates();
 
   /** Gives the node a small quota from its next start on, or the usual one again. */
   void setSmallQuota(NodeId node, boolean small);

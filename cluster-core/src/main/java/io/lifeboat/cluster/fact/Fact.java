@@ -37,6 +37,7 @@ import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
@@ -62,6 +63,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.cluster.model.TroubleSign;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.Collections;
@@ -533,6 +535,23 @@ public sealed interface Fact {
    */
   @JsonTypeName("store-measured")
   record StoreMeasured(NodeId node, long bytes, long quotaBytes, long compacted) implements Level {}
+
+  /** What the metrics of each member of an external engine show. Zeros are left out. */
+  @JsonTypeName("metrics-scraped")
+  record MetricsScraped(Map<NodeId, Map<MemberMetric, Double>> members) implements Level {
+    public MetricsScraped {
+      members = Map.copyOf(members);
+    }
+  }
+
+  /** The lines that this command for a POSIX shell prints at this moment. */
+  @JsonTypeName("output-sampled")
+  record OutputSampled(NodeId node, TroubleSign sign, String command, List<String> lines)
+      implements Fact {
+    public OutputSampled {
+      lines = List.copyOf(lines);
+    }
+  }
 
   /**
    * How much of its quota the store of an embedded engine uses. A write that would exceed it is

@@ -120,7 +120,9 @@ final class Moves {
         move(CommandKind.STRANGER, SURROUNDINGS, 1, ELECTION),
         new Move("refuse-connections", SURROUNDINGS, 1, ELECTION, Moves::refuseConnections),
         move(CommandKind.SMALL_QUOTA, SURROUNDINGS, 1, ELECTION),
-        new Move("corrupt-store", SURROUNDINGS, 1, REPAIR, Moves::corruptStore),
+        new Move(
+            "corrupt-store", SURROUNDINGS, 1, REPAIR, draft -> damageStore(draft, "corrupt-store")),
+        new Move("tear-store", SURROUNDINGS, 1, REPAIR, draft -> damageStore(draft, "tear-store")),
         move(CommandKind.SLOW_DISK, SURROUNDINGS, 2, ELECTION, draft -> draft.randomMs(10, 200)),
         move(CommandKind.RENEW_CERTIFICATES, SURROUNDINGS, 1, NOTHING));
   }
@@ -441,9 +443,9 @@ final class Moves {
   }
 
   /** Nothing but a rebuild ends it. */
-  private static void corruptStore(PlanDraft draft) {
+  private static void damageStore(PlanDraft draft, String word) {
     String node = draft.pickFollower();
-    draft.addStep("corrupt-store", TARGET, node);
+    draft.addStep(word, TARGET, node);
     draft.await(EventKind.STEPS_ENDED);
     draft.addStep("rebuild", TARGET, node);
   }

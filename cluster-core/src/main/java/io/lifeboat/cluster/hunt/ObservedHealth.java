@@ -4,6 +4,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.CertificateInfo;
 import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanVerdict;
@@ -52,7 +53,17 @@ public final class ObservedHealth {
           "policy-faulted",
           "force-expiring",
           "link-degraded",
-          "scrub-overdue");
+          "scrub-overdue",
+          "insufficient-members",
+          "member-without-leader",
+          "grpc-requests-slow",
+          "quota-low-space",
+          "members-down",
+          "high-leader-changes",
+          "failed-grpc-requests",
+          "failed-proposals",
+          "communication-slow",
+          "high-commit-durations");
 
   private final ObservedQuorum quorum = new ObservedQuorum();
   private final ObservedCopies copies = new ObservedCopies();
@@ -68,6 +79,7 @@ public final class ObservedHealth {
   private final List<Long> electionMicros = new ArrayList<>();
   private Fact.Certificates certificates = new Fact.Certificates(List.of(), List.of(), Map.of());
   private boolean outOfSpace;
+  private Fact.MetricsScraped metrics = new Fact.MetricsScraped(Map.of());
   private Fact.@Nullable QuotaUsed quota;
   private long nowMicros;
 
@@ -81,6 +93,7 @@ public final class ObservedHealth {
       case Fact.DiskSpace f -> set(fullDisks, f.node(), f.freeBytes() < f.neededBytes());
       case Fact.DiskLatency f -> set(slowDisks, f.node(), f.slow());
       case Fact.Certificates f -> certificates = f;
+      case Fact.MetricsScraped f -> metrics = f;
       case Fact.QuotaUsed f -> quota = f;
       case Fact.SpaceAlarm f -> outOfSpace = f.raised();
       case Fact.StoreAlarm f -> set(storeAlarms, f.type() + " " + f.subject(), f.raised());
@@ -184,9 +197,17 @@ public final class ObservedHealth {
     causes.put("store-nearly-full", quota != null && 4 * quota.bytes() >= 3 * quota.quotaBytes());
     causes.put("store-full", quota != null && quota.refusesLargestWrite());
     causes.put("no-space", outOfSpace);
+    causes.put("high-fsync-durations", isMeasured(MemberMetric.FSYNC_SECONDS));
+    causes.put("database-growth", isMeasured(MemberMetric.PREDICTED_QUOTA_PERCENT));
+    causes.put("high-fragmentation", isMeasured(MemberMetric.UNUSED_PERCENT));
+
     causes.put("store-corrupt", !storeAlarms.isEmpty());
     causes.put("store-alarm", !storeAlarms.isEmpty());
     return causes;
+  }
+
+  private boolean isMeasured(MemberMetric metric) {
+    return metrics.members().values().stream().anyMatch(metric::isExceededIn);
   }
 
   /** Includes those without a vote, because an operator counts on them. */

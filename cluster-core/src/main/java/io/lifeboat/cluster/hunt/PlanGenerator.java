@@ -7,10 +7,8 @@ import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.SafetyProperty;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
-import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.Check;
 import io.lifeboat.cluster.scenario.EventKind;
 import io.lifeboat.cluster.scenario.Scenario;
@@ -137,10 +135,8 @@ public final class PlanGenerator {
     cluster.put("segmentKb", 64);
     cluster.put(
         "tolerance",
-        families.contains(Move.Family.SURROUNDINGS)
-                && NotOffered.offers(engine, ToleranceLevel.HIGH)
-            ? "high"
-            : dice.chance(12) ? "medium" : "low");
+        families.contains(Move.Family.SURROUNDINGS) ? "high" : dice.chance(12) ? "medium" : "low");
+
     cluster.put(
         "workload",
         Json.fields(

@@ -392,6 +392,10 @@ public final class NodeProcesses implements ProcessControl {
     terminate(handle, NodeStatus.REMOVED);
     endProcessFaults(handle.node(), reason, cause);
     faults.completeAll(handle.node(), reason, cause, FaultKind.WIPED_DISK);
+    if (context.config.engine().isExternal()) {
+      // A member that is added again stands for a new machine.
+      faults.completeAll(handle.node(), reason, cause, FaultKind.SLOW_DISK, FaultKind.STARVED_HOST);
+    }
     context.publish(new Fact.NodeRemoved(handle.node()), cause);
   }
 

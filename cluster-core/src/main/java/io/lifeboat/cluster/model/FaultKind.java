@@ -43,5 +43,9 @@ public enum FaultKind {
   KEY,
   STRANGER,
   CONNECTIONS,
-  QUOTA
+  QUOTA,
+  /** A node's process gets the processor only for moments. */
+  STARVED_HOST,
+  /** A client writes so much that the store grows towards its quota. */
+  GROWTH
 }

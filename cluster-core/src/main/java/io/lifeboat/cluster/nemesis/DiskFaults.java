@@ -92,40 +92,13 @@ public record DiskFaults(
 
   public CompletableFuture<Outcome> slowDown(
       CommandId id, NodeHandle handle, NemesisCommand.SlowDisk command) {
-    if (faults.isActive(handle.node(), FaultKind.SLOW_DISK)) {
-      return Outcomes.fail(FailReason.WRONG_STATE, Explanation.FAULT_ALREADY_ACTIVE, handle.node());
-    }
-    Delay delay = new Delay(this, handle, command.delayMs());
-    ActiveFault fault =
-        faults.begin(FaultKind.SLOW_DISK, handle.node(), id, command.durationMs(), delay);
-    delay.onNodeOpened(fault, handle, id);
-    return Outcomes.ok();
-  }
-
-  /** A restart does not help, because the new process writes to the same disk. */
-  private record Delay(DiskFaults owner, NodeHandle slowed, int delayMs)
-      implements FaultLifecycle.Injection {
-    @Override
-    public void onNodeOpened(ActiveFault fault, NodeHandle handle, @Nullable CommandId cause) {
-      NodeProcess process = handle.process();
-      if (handle.equals(slowed) && process != null) {
-        process
-            .delayDiskWrites(delayMs)
-            .thenAcceptAsync(
-                ms ->
-                    owner.faults.markVerified(
-                        fault.id(), Explanation.DISK_WRITE_TOOK.of(handle.node(), ms)),
-                owner.context::run);
-      }
-    }
-
-    @Override
-    public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
-      NodeProcess process = slowed.process();
-      if (process != null) {
-        var _ = process.delayDiskWrites(0); // a frozen process answers only when it continues
-      }
-      return CompletableFuture.completedFuture(null);
-    }
+    return new Slowdown(
+            context,
+            faults,
+            handle,
+            command.delayMs(),
+            NodeProcess::delayDiskWrites,
+            Explanation.DISK_WRITE_TOOK)
+        .begin(FaultKind.SLOW_DISK, id, command.durationMs());
   }
 }

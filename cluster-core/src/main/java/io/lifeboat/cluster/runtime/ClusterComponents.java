@@ -40,6 +40,7 @@ import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.nemesis.DiskFaults;
 import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.nemesis.FileFaults;
+import io.lifeboat.cluster.nemesis.HostFaults;
 import io.lifeboat.cluster.nemesis.IdentityFaults;
 import io.lifeboat.cluster.nemesis.LeadershipFaults;
 import io.lifeboat.cluster.nemesis.LinkFaults;
@@ -289,7 +290,8 @@ final class ClusterComponents {
               program.cluster,
               new ExternalMembers(context, program.cluster, processes, membership),
               new QuotaFaults(context, faults, processes, program.cluster),
-              new StoreFaults(context, faults, program.cluster),
+              new StoreFaults(context, faults, processFaults, program.cluster),
+              new HostFaults(context, faults, program.cluster),
               new HashComparison(context, program.cluster));
     }
     this.silent = new SilentProcessMonitor(context);

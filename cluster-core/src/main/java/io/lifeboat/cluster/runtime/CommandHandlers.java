@@ -26,7 +26,7 @@ record CommandHandlers(
 
   CompletableFuture<Outcome> handle(CommandId id, Command command) {
     Optional<Explanation> missing =
-        NotOffered.by(context.config.engine(), context.config.hosting().placement(), command);
+        NotOffered.here(context.config.engine(), context.config.hosting().placement(), command);
     if (missing.isPresent()) {
       return Outcomes.fail(FailReason.WRONG_STATE, missing.get());
     }

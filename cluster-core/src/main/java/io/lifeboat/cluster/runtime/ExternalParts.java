@@ -3,6 +3,7 @@ package io.lifeboat.cluster.runtime;
 import io.lifeboat.cluster.detection.replicas.HashComparison;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.membership.ExternalMembers;
+import io.lifeboat.cluster.nemesis.HostFaults;
 import io.lifeboat.cluster.nemesis.QuotaFaults;
 import io.lifeboat.cluster.nemesis.StoreFaults;
 
@@ -12,4 +13,5 @@ record ExternalParts(
     ExternalMembers members,
     QuotaFaults quotas,
     StoreFaults stores,
+    HostFaults hosts,
     HashComparison hashes) {}

@@ -87,6 +87,10 @@ record NemesisCommands(
       case NemesisCommand.SlowDisk c ->
           storage.disks().slowDown(id, context.nodeHandle(c.node()), c);
       case NemesisCommand.WipeDisk c -> storage.disks().wipe(id, context.nodeHandle(c.node()), c);
+      case NemesisCommand.StarveHost c -> Objects.requireNonNull(external).hosts().starve(id, c);
+      case NemesisCommand.TearStore c ->
+          Objects.requireNonNull(external).stores().tear(id, context.nodeHandle(c.node()));
+      case NemesisCommand.GrowStore c -> Objects.requireNonNull(external).stores().grow(id, c);
       case NemesisCommand.ChangeState c -> {
         clients.values().onUsedByHand(c.key());
         yield storage
@@ -116,8 +120,11 @@ record NemesisCommands(
                 Objects.requireNonNull(external)
                     .quotas()
                     .inject(id, context.nodeHandle(c.node()), c.durationMs());
-            case SKEW_CLOCK, EXPIRE_CERTIFICATE, REPLACE_KEY, STRANGER ->
-                network.identities().inject(id, c);
+            case EXPIRE_CERTIFICATE ->
+                external == null
+                    ? network.identities().inject(id, c)
+                    : external.hosts().expireCertificate(id, c);
+            case SKEW_CLOCK, REPLACE_KEY, STRANGER -> network.identities().inject(id, c);
           };
       case NemesisCommand.RevertFault(String fault) -> faults.revert(fault, id);
       case NemesisCommand.HealAll(String reason) -> {

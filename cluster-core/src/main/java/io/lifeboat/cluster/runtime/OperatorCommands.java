@@ -90,7 +90,8 @@ record OperatorCommands(
           recovery.repairs().rebuild(id, context.nodeHandle(node));
       case OperatorCommand.RepairRecords(NodeId node) ->
           recovery.repairs().repairRecords(id, context.nodeHandle(node));
-      case OperatorCommand.RenewCertificates() -> identities.renew(id);
+      case OperatorCommand.RenewCertificates() ->
+          external == null ? identities.renew(id) : external.hosts().renewCertificates(id);
       case OperatorCommand.BackUp() -> recovery.backups().backUp(id);
       case OperatorCommand.VerifyBackup(String name) -> recovery.backups().verify(id, name);
       case OperatorCommand.RestoreBackup c ->

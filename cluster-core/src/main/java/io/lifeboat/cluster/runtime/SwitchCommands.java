@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.Outcome;
@@ -13,6 +14,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SecurityPolicy;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -43,6 +45,10 @@ record SwitchCommands(
       case SwitchCommand.ChooseLevel c -> degradation.chooseLevel(id, c);
       case SwitchCommand.ActivatePolicy c -> degradation.activate(id, c);
       case SwitchCommand.SetTolerance(ToleranceLevel level) -> {
+        Optional<Explanation> fixed = NotOffered.endOfTls(context.config.engine());
+        if (fixed.isPresent() && context.config.tolerance().isSecure()) {
+          yield Outcomes.fail(FailReason.WRONG_STATE, fixed.get());
+        }
         try {
           security.setEnabled(level.isSecure());
         } catch (IOException e) {

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.CertificateInfo;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -121,16 +122,7 @@ public final class AddressBook {
     for (NodeId node : endpoints) {
       Credentials.PeerCertificate shown =
           Credentials.PeerCertificate.of(credentialsOf(node).identity().x509());
-      long life = Math.max(1, Duration.between(shown.from(), shown.until()).toMillis());
-      all.add(
-          new CertificateInfo(
-              node,
-              shown.fingerprint(),
-              shown.until().toEpochMilli(),
-              Math.clamp(
-                  Math.ceilDiv(100 * Duration.between(now, shown.until()).toMillis(), life),
-                  0,
-                  100)));
+      all.add(describe(node, credentialsOf(node).identity().x509(), now));
       for (NodeId other : endpoints) {
         if (!other.equals(node) && credentialsOf(other).refusalReason(node, shown, now) != null) {
           refused.add(new Link(node, other));
@@ -139,6 +131,17 @@ public final class AddressBook {
       }
     }
     return new Fact.Certificates(all, List.copyOf(refused), clocksAhead);
+  }
+
+  public static CertificateInfo describe(NodeId owner, X509Certificate certificate, Instant now) {
+    Credentials.PeerCertificate shown = Credentials.PeerCertificate.of(certificate);
+    long life = Math.max(1, Duration.between(shown.from(), shown.until()).toMillis());
+    long left = Duration.between(now, shown.until()).toMillis();
+    return new CertificateInfo(
+        owner,
+        shown.fingerprint(),
+        shown.until().toEpochMilli(),
+        Math.clamp(Math.ceilDiv(100 * left, life), 0, 100));
   }
 
   public boolean has(NodeId node) {

@@ -4,19 +4,16 @@ import com.google.common.hash.Hashing;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.Base64;
 
 /**
- * A private key (EC P-256) and its self-signed certificate.
+ * A private key (EC P-256) and its certificate.
  *
  * @param key PKCS #8 in Base64
  * @param certificate DER in Base64
@@ -24,16 +21,11 @@ import java.util.Base64;
 public record Identity(String key, String certificate) {
   static final String SIGNATURE = "SHA256withECDSA";
 
-  /** Creates a new key. */
+  /** Creates a new key with a self-signed certificate. */
   public static Identity issue(String owner, Instant from, Instant until) {
     try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-      generator.initialize(new ECGenParameterSpec("secp256r1"));
-      KeyPair keys = generator.generateKeyPair();
-      Base64.Encoder base64 = Base64.getEncoder();
-      return new Identity(
-          base64.encodeToString(keys.getPrivate().getEncoded()),
-          base64.encodeToString(SelfSignedCertificate.create(owner, keys, from, until)));
+      CertificateWriter.Party self = CertificateWriter.Party.withNewKey(owner);
+      return CertificateWriter.issue(self, self, CertificateWriter.Purpose.PINNED, from, until);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has the curve P-256", e);
     }

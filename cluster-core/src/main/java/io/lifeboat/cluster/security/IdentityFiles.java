@@ -65,12 +65,21 @@ public record IdentityFiles(Path folder) {
     Identity identity =
         Identity.issue(
             owner, now.minus(BACKDATED), now.plus(LIFE).plus(STAGGER.multipliedBy(number)));
-    // A temporary file is readable only by its owner from the start.
-    Path next = Files.createTempFile(Files.createDirectories(folder), owner, ".next");
-    Files.writeString(
-        next, toPem(KEY, identity.key()) + toPem(CERTIFICATE, identity.certificate()));
-    Files.move(next, folder.resolve(owner + ".pem"), StandardCopyOption.ATOMIC_MOVE);
+    write(owner + ".pem", toPem(KEY, identity.key()) + toPem(CERTIFICATE, identity.certificate()));
     return identity;
+  }
+
+  /** Stores OWNER.key and OWNER.crt, as other programs expect them. */
+  public void export(String owner, Identity identity) throws IOException {
+    write(owner + ".key", toPem(KEY, identity.key()));
+    write(owner + ".crt", toPem(CERTIFICATE, identity.certificate()));
+  }
+
+  private void write(String name, String text) throws IOException {
+    // A temporary file is readable only by its owner from the start.
+    Path next = Files.createTempFile(Files.createDirectories(folder), name, ".next");
+    Files.writeString(next, text);
+    Files.move(next, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static String toPem(String name, String base64) {

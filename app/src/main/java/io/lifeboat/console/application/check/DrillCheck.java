@@ -41,7 +41,6 @@ final class DrillCheck {
     List<Step> steps = new ArrayList<>(drill.preparation());
     malfunctions.forEach(each -> steps.addAll(each.steps()));
 
-    file.checkLevel(cluster.engine(), cluster.tolerance(), diagnostics);
     checkPolicy(steps);
     // The option --processes may still supply the processes, and a trainee the certificates.
     StepCheck prepared = new StepCheck(cluster.engine(), Placement.PROCESSES, highestLevel(steps));
@@ -141,7 +140,8 @@ final class DrillCheck {
     boolean needsExternalStore =
         standard instanceof Standard.KeyHas
             || standard instanceof Standard.KeyNames
-            || standard instanceof Standard.HasSpace;
+            || standard instanceof Standard.HasSpace
+            || standard instanceof Standard.Healthy;
     if (needsExternalStore && !cluster.engine().isExternal()) {
       diagnostics.warning(task, Text.of(CheckMsg.STANDARD_NEEDS_ENGINE, cluster.engine().word()));
     }

@@ -1,10 +1,7 @@
 package io.lifeboat.console.application.check;
 
-import io.lifeboat.cluster.command.NotOffered;
-import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.format.Mistakes;
 import io.lifeboat.cluster.format.Property;
-import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ClusterFields;
@@ -14,7 +11,6 @@ import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioFormat;
 import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.EnumNames;
-import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoParser;
@@ -142,16 +138,6 @@ public final class FileCheck {
     Located.Field found =
         owner instanceof Located.Obj object ? object.fields().get(field.name()) : null;
     return found == null ? owner : found.value();
-  }
-
-  /** Reports a tolerance level that the engine does not have. */
-  void checkLevel(EngineKind engine, ToleranceLevel level, Diagnostics diagnostics) {
-    NotOffered.by(engine, new SwitchCommand.SetTolerance(level))
-        .map(
-            reason ->
-                new Diagnostic(
-                    positionOf(ClusterFields.TOLERANCE), true, Phrases.toText(reason.of())))
-        .ifPresent(diagnostics::add);
   }
 
   void warnOfIgnoredPolicy(ToleranceLevel level, Diagnostics diagnostics) {

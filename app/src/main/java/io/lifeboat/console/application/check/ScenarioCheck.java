@@ -12,7 +12,6 @@ final class ScenarioCheck {
   private ScenarioCheck() {}
 
   static void check(Scenario scenario, FileCheck file, Diagnostics diagnostics) {
-    file.checkLevel(scenario.engine(), scenario.tolerance(), diagnostics);
     new StepCheck(scenario.engine(), scenario.hosting().placement(), scenario.tolerance())
         .check(scenario.steps(), CheckMsg.STEP_CANNOT_RUN, diagnostics);
     boolean degrades = StepCheck.everDegrades(scenario.tolerance(), scenario.steps());

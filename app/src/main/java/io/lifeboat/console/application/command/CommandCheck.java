@@ -39,7 +39,7 @@ final class CommandCheck {
       return refused(FailReason.CLOSED, FactsMsg.CANNOT_NOT_UP);
     }
     Optional<Explanation> missing =
-        NotOffered.by(state.run().engine(), state.run().deployment().placement(), command);
+        NotOffered.here(state.run().engine(), state.run().deployment().placement(), command);
     if (missing.isPresent()) {
       return refused(
           FailReason.WRONG_STATE, FactsMsg.CANNOT_NOT_OFFERED, new Phrases.Key(missing.get()));

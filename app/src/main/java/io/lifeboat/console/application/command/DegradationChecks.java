@@ -4,6 +4,7 @@ import static io.lifeboat.console.application.command.Availability.ALLOWED;
 import static io.lifeboat.console.application.command.Availability.refused;
 
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
@@ -15,6 +16,8 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState.LevelState;
 import io.lifeboat.console.application.state.DegradationState.SwitchState;
 import io.lifeboat.console.application.text.DegradationMsg;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Phrases;
 import org.jspecify.annotations.Nullable;
 
 /** Checks for degrade switches and service levels. */
@@ -35,10 +38,21 @@ final class DegradationChecks {
               .andThen(() -> checkReplicable(c.local(), state));
       case SwitchCommand.ActivatePolicy _ -> ALLOWED;
       case SwitchCommand.SetTolerance c ->
-          CommandCheck.requireChange(state.degradation().tolerance() != c.level());
+          CommandCheck.requireChange(state.degradation().tolerance() != c.level())
+              .andThen(() -> checkTls(state));
       case SwitchCommand.SetSwitch c ->
           CommandCheck.requireChange(state.switchesOn().contains(c.name()) != c.on());
     };
+  }
+
+  private static Availability checkTls(ConsoleState state) {
+    return NotOffered.endOfTls(state.run().engine())
+        .filter(_ -> state.run().deployment().isSecure())
+        .<Availability>map(
+            fixed ->
+                refused(
+                    FailReason.WRONG_STATE, FactsMsg.CANNOT_NOT_OFFERED, new Phrases.Key(fixed)))
+        .orElse(ALLOWED);
   }
 
   private static Availability checkReason(String reason) {

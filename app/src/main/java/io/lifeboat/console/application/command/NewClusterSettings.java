@@ -1,7 +1,6 @@
 package io.lifeboat.console.application.command;
 
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.Placement;
@@ -31,10 +30,6 @@ public record NewClusterSettings(
         state.electionTimeoutMs());
   }
 
-  public static boolean canEncrypt(EngineKind engine) {
-    return NotOffered.offers(engine, ToleranceLevel.HIGH);
-  }
-
   /** The configuration of the new cluster, with a temporary directory. */
   public ClusterConfig applyTo(ClusterConfig before) {
     Hosting separate = before.hosting().hosts().isEmpty() ? Hosting.PROCESSES : before.hosting();
@@ -52,12 +47,10 @@ public record NewClusterSettings(
 
   private ClusterConfig withTolerance(ClusterConfig before) {
     ToleranceLevel level = before.tolerance();
-    if (encrypted && canEncrypt(engine)) {
+    if (encrypted) {
       return level == ToleranceLevel.HIGH ? before : before.withTolerance(ToleranceLevel.HIGH);
     }
-    return level != ToleranceLevel.HIGH && NotOffered.offers(engine, level)
-        ? before
-        : before.withTolerance(ToleranceLevel.MEDIUM);
+    return level != ToleranceLevel.HIGH ? before : before.withTolerance(ToleranceLevel.MEDIUM);
   }
 
   /** Why this engine cannot be chosen on this machine; empty when it can. */

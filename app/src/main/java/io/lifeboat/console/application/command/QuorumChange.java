@@ -64,6 +64,10 @@ record QuorumChange(Effect effect, Topology after) {
               Effect.MEMBERS, new Topology(Set.of(c.node()), Set.of(c.node()), topology.cut()));
       case NemesisCommand.CauseHazard c when c.hazard() == Hazard.LOSE_HOST ->
           new QuorumChange(Effect.LOSS, state.run().deployment().withoutHostOf(c.node(), topology));
+      // Only the clients of an external engine use TLS.
+      case NemesisCommand.CauseHazard c
+          when c.hazard() == Hazard.EXPIRE_CERTIFICATE && state.run().engine().isExternal() ->
+          new QuorumChange(Effect.NONE, topology);
       case NemesisCommand.RejoinNode c ->
           new QuorumChange(Effect.BACK, afterRejoin(c.node(), topology, state));
       case NemesisCommand.RevertFault c ->

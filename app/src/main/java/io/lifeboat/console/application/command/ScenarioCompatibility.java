@@ -47,7 +47,14 @@ public final class ScenarioCompatibility {
       List<Step> steps, EngineKind engine, Placement placement) {
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
-      Optional<Explanation> missing = step.notOfferedBy(engine, placement);
+      Optional<Explanation> missing =
+          step.notOfferedBy(engine, placement)
+              .or(
+                  () ->
+                      step.action()
+                          .sampleCommand()
+                          .filter(_ -> step.expect() == Step.Expectation.OK)
+                          .flatMap(command -> NotOffered.here(engine, placement, command)));
       if (missing.isPresent()) {
         return Optional.of(
             Text.of(PaxosMsg.STEP_NOT_OFFERED, i + 1, step.word(), new Phrases.Key(missing.get())));

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What etcd adds to the console, and the only way into this package from its layer. */
 public final class EtcdAdapter implements EngineAdapter {
@@ -32,7 +33,8 @@ public final class EtcdAdapter implements EngineAdapter {
   @Override
   public boolean hasLostFiles(ObservedNode node) {
     String reason = String.valueOf(node.statusReason());
-    return reason.contains("has already been bootstrapped") || reason.contains("tocommit(");
+    return Stream.of("has already been bootstrapped", "tocommit(", "file size too small")
+        .anyMatch(reason::contains);
   }
 
   @Override
@@ -47,13 +49,16 @@ public final class EtcdAdapter implements EngineAdapter {
 
   @Override
   public List<String> terminalLines(Command command, ConsoleState state) {
-    return EtcdctlCommands.of(command, state);
+    return forInstalledVersion(EtcdctlCommands.of(command, state), state);
   }
 
   @Override
   public List<String> forInstalledVersion(List<String> lines, ConsoleState state) {
     return EtcdEnvironment.of(state)
-        .map(environment -> EtcdctlCommands.forVersion(lines, environment.setUp().version()))
+        .map(
+            environment ->
+                environment.withCredentials(
+                    EtcdctlCommands.forVersion(lines, environment.setUp().version())))
         .orElse(lines);
   }
 

@@ -8,13 +8,21 @@ import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What a terminal or Prometheus needs to reach an etcd cluster. */
 public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
   private static final String ETCDCTL_ENDPOINTS = "ETCDCTL_ENDPOINTS";
+
+  private static final Pattern CALL =
+      Pattern.compile("\\b(etcdctl(?= --endpoints)|curl -s(?= [$<]))");
+  private static final String TLS_FLAGS = " --cacert $CACERT --cert $CERT --key $KEY";
 
   /** The shells differ in how they set a variable. */
   public enum Shell {
@@ -66,7 +74,10 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
 
   /** The endpoints, the cluster's directory, and the URLs of all nodes that can become members. */
   public List<String> lines(Shell shell) {
-    return linesAfter(shell.set(ETCDCTL_ENDPOINTS, join(",", MemberSettings::clientUrl)), shell);
+    List<String> lines =
+        linesAfter(shell.set(ETCDCTL_ENDPOINTS, join(",", MemberSettings::clientUrl)), shell);
+    credentials().forEach((name, file) -> lines.add(shell.set("ETCDCTL_" + name, file)));
+    return lines;
   }
 
   /**
@@ -86,7 +97,35 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
       lines.add(shell.set(name + "_CLIENT", each.clientUrl()));
       lines.add(shell.set(name + "_PEER", each.peerUrl()));
     }
+    credentials().forEach((name, file) -> lines.add(shell.set(name, file)));
     return lines;
+  }
+
+  /** The client's files by the names of their flags, in upper case; none without TLS. */
+  private Map<String, String> credentials() {
+    String folder = setUp.directory() + File.separator + "pki" + File.separator;
+    return setUp.nodes().stream().anyMatch(each -> each.clientUrl().startsWith("https:"))
+        ? new TreeMap<>(
+            Map.of(
+                "CACERT",
+                folder + "ca.crt",
+                "CERT",
+                folder + "client.crt",
+                "KEY",
+                folder + "client.key"))
+        : Map.of();
+  }
+
+  /** Adds the flags for TLS to each call of a member. */
+  List<String> withCredentials(List<String> commands) {
+    return credentials().isEmpty()
+        ? commands
+        : commands.stream()
+            .map(
+                line ->
+                    CALL.matcher(line)
+                        .replaceAll(call -> Matcher.quoteReplacement(call.group() + TLS_FLAGS)))
+            .toList();
   }
 
   /** The alerts that come with etcd select jobs whose name contains "etcd". */
@@ -95,12 +134,21 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
     scrape_configs:
       - job_name: lifeboat-etcd
         scrape_interval: 1s
-        static_configs:
     """
+        + tlsConfiguration()
+        + "    static_configs:\n"
         + join(
             "",
             each ->
                 "      - targets: ['%s']\n        labels: {member: %s}\n"
-                    .formatted(each.clientUrl().replace("http://", ""), each.node()));
+                    .formatted(each.clientUrl().replaceFirst("https?://", ""), each.node()));
+  }
+
+  private String tlsConfiguration() {
+    return credentials().isEmpty()
+        ? ""
+        : "    scheme: https\n    tls_config: {ca_file: '%s', cert_file: '%s', key_file: '%s'}\n"
+            .formatted(
+                credentials().values().stream().map(file -> file.replace("'", "''")).toArray());
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.HistoryOrigin;
+import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.StoreAlarmKind;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,21 +26,24 @@ public record ExternalState(
     Map<String, String> keys,
     boolean isOutOfSpace,
     List<Fact.StoreAlarm> alarms,
-    @Nullable HistoryOrigin origin) {
+    @Nullable HistoryOrigin origin,
+    Map<NodeId, Map<MemberMetric, Double>> metrics) {
   public static final ExternalState NONE =
-      new ExternalState(null, Map.of(), false, List.of(), null);
+      new ExternalState(null, Map.of(), false, List.of(), null, Map.of());
 
   /** The view after a fact; the same one if the fact does not concern it. */
   public ExternalState next(Fact fact) {
     return switch (fact) {
-      case Fact.MembersSetUp f -> new ExternalState(f, keys, isOutOfSpace, alarms, origin);
+      case Fact.MembersSetUp f -> new ExternalState(f, keys, isOutOfSpace, alarms, origin, metrics);
       case Fact.KeysObserved f ->
-          new ExternalState(setUp, f.values(), isOutOfSpace, alarms, origin);
-      case Fact.SpaceAlarm f -> new ExternalState(setUp, keys, f.raised(), alarms, origin);
+          new ExternalState(setUp, f.values(), isOutOfSpace, alarms, origin, metrics);
+      case Fact.SpaceAlarm f -> new ExternalState(setUp, keys, f.raised(), alarms, origin, metrics);
       case Fact.StoreAlarm f ->
-          new ExternalState(setUp, keys, isOutOfSpace, alarmsAfter(f), origin);
+          new ExternalState(setUp, keys, isOutOfSpace, alarmsAfter(f), origin, metrics);
       case Fact.HistoryRestarted f ->
-          new ExternalState(setUp, keys, isOutOfSpace, alarms, f.origin());
+          new ExternalState(setUp, keys, isOutOfSpace, alarms, f.origin(), metrics);
+      case Fact.MetricsScraped f ->
+          new ExternalState(setUp, keys, isOutOfSpace, alarms, origin, f.members());
       default -> this;
     };
   }
@@ -65,5 +70,17 @@ public record ExternalState(
     return setUp == null
         ? Optional.empty()
         : setUp.nodes().stream().filter(each -> each.node().equals(node)).findFirst();
+  }
+
+  /** The members whose last scrape has this figure above its threshold, with their values. */
+  public Map<NodeId, Double> exceeding(MemberMetric metric) {
+    Map<NodeId, Double> found = new TreeMap<>();
+    metrics.forEach(
+        (node, values) -> {
+          if (metric.isExceededIn(values)) {
+            found.put(node, values.getOrDefault(metric, 0.0));
+          }
+        });
+    return found;
   }
 }

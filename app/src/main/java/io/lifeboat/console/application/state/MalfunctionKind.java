@@ -36,7 +36,9 @@ public enum MalfunctionKind {
   DISK_FULL(Family.DISK, true),
   DISK_WIPED(Family.DISK, true),
   DISK_SLOW(Family.DISK, true),
+  HOST_STARVED(Family.DISK, true),
   QUOTA_EXCEEDED(Family.DISK, false),
+  STORE_GROWTH(Family.DISK, false),
   OVERLOAD(Family.CLIENTS, false),
   RETRY_STORM(Family.CLIENTS, false),
   SLOW_CLIENT(Family.CLIENTS, false),
@@ -157,9 +159,11 @@ public enum MalfunctionKind {
           case NemesisCommand.SplitVote _ -> SPLIT_VOTE;
           case NemesisCommand.ChangeState _ -> SILENT_CHANGE;
           case NemesisCommand.ApplyWrongly _ -> SOFTWARE_BUG;
-          case NemesisCommand.DamageFiles _ -> FILE_DAMAGE;
+          case NemesisCommand.DamageFiles _, NemesisCommand.TearStore _ -> FILE_DAMAGE;
           case NemesisCommand.WipeDisk _ -> DISK_WIPED;
           case NemesisCommand.SlowDisk _ -> DISK_SLOW;
+          case NemesisCommand.StarveHost _ -> HOST_STARVED;
+          case NemesisCommand.GrowStore _ -> STORE_GROWTH;
           case NemesisCommand.Overload c when c.retries() == RetryMode.EAGER && c.factor() <= 1 ->
               RETRY_STORM;
           case NemesisCommand.LoadBurst _, NemesisCommand.Overload _ -> OVERLOAD;

@@ -77,6 +77,7 @@ public final class ClassCommand extends BaseCommand {
   @Option(names = "--save", paramLabel = "DIR", description = "${classroom.option-save}")
   private @Nullable String save;
 
+  @Mixin private final DrillEngineOption engine = new DrillEngineOption();
   @Mixin private final CsvOptions csv = new CsvOptions();
 
   public ClassCommand(CommandContext context) {
@@ -88,10 +89,13 @@ public final class ClassCommand extends BaseCommand {
     if (drillArgument.isEmpty() && !resume) {
       throw new UserErrorException(ClassMsg.NO_DRILL);
     }
+    if (!spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
+      seed = engine.cases().portableSeed(seed);
+    }
     Drill drill =
         drillArgument.isEmpty()
             ? null
-            : DrillFinder.find(drillArgument, seed, new FileChecker(terminal, messages));
+            : engine.find(drillArgument, seed, new FileChecker(terminal, messages));
     Text refusal = drill == null ? null : ClassDrills.refusalReason(drill, seed);
     if (refusal != null) {
       throw new UserErrorException(DeploymentMsg.PLAIN, refusal);

@@ -9,7 +9,6 @@ import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.play.DrillHistory;
 import io.lifeboat.console.application.training.drill.trainee.TraineeName;
-import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.cli.check.FileChecker;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -42,6 +42,8 @@ public abstract class DrillCommands extends BaseCommand {
       description = "${deployment.option-processes}",
       order = 3)
   boolean processes;
+
+  @Mixin final DrillEngineOption engine = new DrillEngineOption();
 
   private DrillCommands(CommandContext context) {
     super(context);
@@ -82,13 +84,13 @@ public abstract class DrillCommands extends BaseCommand {
         DrillHistory history = DrillHistory.in(data);
         String trainee =
             Objects.requireNonNullElse(history.nameAtStart(TraineeName.in(data), name), "");
-        seed = OnCall.preferredSeed(seed, history.load().of(trainee).done());
-        terminal.out().println(messages.get(OnCallMsg.SEED, String.valueOf(seed)));
+        seed = engine.cases().preferredSeed(seed, history.load().of(trainee).done());
+        terminal.out().println(messages.get(OnCallMsg.SEED, seed + engine.asTyped()));
         terminal.out().flush();
       }
       return open(
           DrillFinder.beginning(
-                  DrillFinder.find(drillArgument, seed, new FileChecker(terminal, messages)),
+                  engine.find(drillArgument, seed, new FileChecker(terminal, messages)),
                   seed,
                   processes,
                   language,
@@ -115,10 +117,14 @@ public abstract class DrillCommands extends BaseCommand {
       Logging.applyVerbosity(verbose);
       if (drillArgument.isEmpty()) {
         Hosting hosting = processes ? Hosting.PROCESSES : Hosting.THREADS;
-        ClusterConfig config = ClusterConfig.defaults(seed).withHosting(hosting);
+        ClusterConfig config = engine.applyTo(ClusterConfig.defaults(seed).withHosting(hosting));
         return open(new ConsoleOptions(new ConsoleOptions.Exercise(null), config, language, theme));
       }
-      Drill drill = DrillFinder.find(drillArgument, seed, new FileChecker(terminal, messages));
+      if (DrillFinder.isOnCall(drillArgument)
+          && !spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
+        seed = engine.cases().preferredSeed(seed, List.of());
+      }
+      Drill drill = engine.find(drillArgument, seed, new FileChecker(terminal, messages));
       return open(DrillFinder.beginning(drill, seed, processes, language, theme).asInstructor());
     }
   }

@@ -6,7 +6,9 @@ import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.check.FileKind;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillCluster;
@@ -59,9 +61,14 @@ public final class DrillFinder {
                         CliMsg.MISTAKE_NO_SUCH_POLICY,
                         String.valueOf(drill.initialCluster().policy()),
                         PolicyCommands.allFiles()));
+    EngineOptions.requireAvailable(config);
+    Optional<Text> unavailable = DrillCluster.unavailableFault(drill, seed);
+    if (unavailable.isPresent()) {
+      throw new UserErrorException(DeploymentMsg.PLAIN, unavailable.get());
+    }
     return new ConsoleOptions(
         new ConsoleOptions.DrillChoice(drill, seed),
-        EngineOptions.requireAvailable(config)
+        config
             .withAccess(Access.FULL)
             .withHosting(processes ? Hosting.PROCESSES : config.hosting()),
         language,
@@ -72,12 +79,6 @@ public final class DrillFinder {
   static boolean isOnCall(String requested) throws UserErrorException {
     return KeywordMatcher.find(requested.strip(), List.of(OnCall.NAME)).isPresent()
         && PathArgument.find(requested, ENDINGS).isEmpty();
-  }
-
-  /** Finds a drill, or draws the case of this seed. */
-  static Drill find(String requested, long seed, FileChecker checker)
-      throws UserErrorException, BadScenarioException {
-    return isOnCall(requested) ? OnCall.draw(seed) : find(requested, checker);
   }
 
   /** Finds a drill in the file system, then among the built-in drills. */

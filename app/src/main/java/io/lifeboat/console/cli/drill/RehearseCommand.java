@@ -64,7 +64,8 @@ final class RehearseCommand extends BaseCommand {
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
     Logging.applyVerbosity(verbose);
-    Drill drill = DrillFinder.find(drillArgument, seed, new FileChecker(terminal, messages));
+    Drill drill =
+        new DrillEngineOption().find(drillArgument, seed, new FileChecker(terminal, messages));
     Optional<List<CureStep>> cure = CureParser.parse(drillArgument, drill);
     ClusterConfig config = DrillFinder.beginning(drill, seed, processes, language, null).cluster();
     Rehearsal rehearsal =

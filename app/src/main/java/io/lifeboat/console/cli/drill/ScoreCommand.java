@@ -197,6 +197,7 @@ public final class ScoreCommand extends BaseCommand {
     if (!debrief.reasons().evidence().isEmpty()) {
       console.println(messages.get(EvidenceMsg.HEADING));
       debrief.reasons().evidence().forEach(line -> printIndented(console, messages.format(line)));
+      debrief.reasons().transcript().forEach(line -> console.println("    " + PlainLine.of(line)));
       console.println();
     }
     OriginalTimes.withComparison(drill, score.times())

@@ -68,12 +68,7 @@ final class NewClusterView extends StackPane {
             engines
                 .selectedToggleProperty()
                 .map(chosen -> ((EngineKind) chosen.getUserData()).isExternal()));
-    encrypted
-        .disableProperty()
-        .bind(
-            engines
-                .selectedToggleProperty()
-                .map(chosen -> !NewClusterSettings.canEncrypt((EngineKind) chosen.getUserData())));
+
     HBox buttons =
         new HBox(
             8,

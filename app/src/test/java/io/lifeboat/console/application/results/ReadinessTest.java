@@ -64,10 +64,10 @@ class ReadinessTest {
   private static DrillRun onCall(String name) {
     long seed =
         LongStream.iterate(1, each -> each + 1)
-            .filter(each -> OnCall.draw(each).id().endsWith(CASE))
+            .filter(each -> OnCall.IN_CONSOLE.draw(each).id().endsWith(CASE))
             .findFirst()
             .orElseThrow();
-    Drill drill = OnCall.draw(seed);
+    Drill drill = OnCall.IN_CONSOLE.draw(seed);
     return DrillRun.begun(drill.id(), drill.text(), seed)
         .trainee(new LogbookCommand.Attend(name, true));
   }

@@ -71,20 +71,35 @@ final class EtcdApi implements AutoCloseable {
 
   /** Calls the gRPC gateway. A member serves it only once it has been part of a quorum. */
   JsonNode post(String path, Map<String, ?> request, long timeoutMs) throws IOException {
-    return call(client, "POST /v3/" + path, request, timeoutMs);
+    return call(client, "POST /v3/" + path, request, timeoutMs, EtcdApi::decode);
   }
 
   /** Reads a page for monitoring. */
   JsonNode get(String path, long timeoutMs) throws IOException {
-    return call(client, "GET /" + path, Map.of(), timeoutMs);
+    return call(client, "GET /" + path, Map.of(), timeoutMs, EtcdApi::decode);
   }
 
   /** Asks as a peer would. That needs no quorum, and is the same in all versions. */
   JsonNode getAsPeer(String path, Map<String, ?> request, long timeoutMs) throws IOException {
-    return call(peer, "GET /" + path, request, timeoutMs);
+    return call(peer, "GET /" + path, request, timeoutMs, EtcdApi::decode);
   }
 
-  private JsonNode call(Port port, String line, Map<String, ?> request, long timeoutMs)
+  /** Reads the page for Prometheus. */
+  String metrics(long timeoutMs) throws IOException {
+    return call(
+        client,
+        "GET /metrics",
+        Map.of(),
+        timeoutMs,
+        (_, body) -> new String(body, StandardCharsets.UTF_8));
+  }
+
+  private interface Decoder<T> {
+    T decode(String status, byte[] body) throws IOException;
+  }
+
+  private <T> T call(
+      Port port, String line, Map<String, ?> request, long timeoutMs, Decoder<T> decoder)
       throws IOException {
     if (closed) {
       throw new Http.NotSentException(null);
@@ -101,7 +116,7 @@ final class EtcdApi implements AutoCloseable {
       Http.Head head = Http.Head.read(connection.in);
       byte[] body = head.body(connection.in).readNBytes(MAX_ANSWER_BYTES);
       isReusable = body.length < MAX_ANSWER_BYTES && head.header("Connection").isEmpty();
-      return decode(head.subject(), body);
+      return decoder.decode(head.subject(), body);
     } finally {
       release(port, connection, isReusable);
     }

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.engine.ExternalCluster.Situation;
@@ -23,6 +24,7 @@ import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,8 +52,10 @@ final class EtcdCluster implements ExternalCluster {
   final MemberList list;
   final ObservedKeys keys;
   final ClusterChanges changes;
+  final OutputSampler outputs;
   private final ExternalSetup setup;
   private final EtcdProgram program;
+  private final @Nullable ClientTls tls;
   private final Set<NodeId> hasRun = new HashSet<>();
   private final MemberFlags flags;
   private final History history = new History();
@@ -74,7 +78,10 @@ final class EtcdCluster implements ExternalCluster {
   EtcdCluster(ExternalSetup setup, EtcdProgram program) throws IOException {
     this.setup = setup;
     this.program = program;
-    this.ports = EtcdPorts.claim(setup.data().root());
+    boolean hasTls = setup.config().tolerance().isSecure();
+    this.outputs = new OutputSampler(setup.facts(), hasTls);
+    this.tls = hasTls ? new ClientTls(setup.data().root(), outputs) : null;
+    this.ports = EtcdPorts.claim(setup.data().root(), hasTls);
     this.list = new MemberList(ports, setup.members(), this::reportSettings);
     this.flags = new MemberFlags(setup, ports, list);
     this.hashes = new HashSampler(this::runningMembers, list, setup.facts());
@@ -85,7 +92,7 @@ final class EtcdCluster implements ExternalCluster {
         new EtcdClient(
             setup.network(),
             auditor,
-            node -> find(node).map(member -> member.api),
+            this::apiForClients,
             list::nodes,
             () -> setup.isOn().test(SwitchName.QUORUM_READS),
             alarms::isOutOfSpace);
@@ -103,6 +110,8 @@ final class EtcdCluster implements ExternalCluster {
     repeat(SAMPLE_MS, hashes::sample);
     repeat(SAMPLE_MS, () -> readKeys(false));
     repeat(SAMPLE_MS, this::disarmIfDue);
+    repeat(MetricsScraper.PAUSE_MS, this::sampleFilesOfEnded);
+    repeat(MetricsScraper.PAUSE_MS, new MetricsScraper(this, setup.facts(), tls)::scrapeAll);
     reportSettings();
   }
 
@@ -122,7 +131,21 @@ final class EtcdCluster implements ExternalCluster {
             });
   }
 
-  private Optional<EtcdMember> find(NodeId node) {
+  private void sampleFilesOfEnded() {
+    list.nodes().stream()
+        .filter(node -> processes.containsKey(node) && find(node).isEmpty())
+        .forEach(node -> outputs.sampleFiles(node, setup.data().of(node)));
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  private Optional<EtcdApi> apiForClients(NodeId node) {
+    return find(node).filter(_ -> tls == null || !tls.isRefused(node)).map(member -> member.api);
+  }
+
+  Optional<EtcdMember> find(NodeId node) {
     return Optional.ofNullable(processes.get(node)).filter(member -> !member.hasEnded());
   }
 
@@ -359,8 +382,11 @@ final class EtcdCluster implements ExternalCluster {
       setup.facts().offer(FactRecord.CONDUCTOR, new Fact.StoreDiscarded(node.node()));
     }
     hasRun.add(node.node());
-    EtcdMember member =
-        new EtcdMember(node, this, setup.launcher(), program.command(start.arguments()));
+    List<String> arguments = new ArrayList<>(start.arguments());
+    if (tls != null) {
+      arguments.addAll(tls.enrol(node.node(), program));
+    }
+    EtcdMember member = new EtcdMember(node, this, setup.launcher(), program.command(arguments));
     processes.put(member.node, member);
     list.find(member.node).ifPresent(entry -> launchedIds.add(entry.id()));
     return member;
@@ -391,7 +417,28 @@ final class EtcdCluster implements ExternalCluster {
                         () -> new RefusedByNodeException(Explanation.NOT_RUNNING.of(node))),
                 setup.data().of(node),
                 runningMembers(),
-                auditor));
+                auditor,
+                outputs));
+  }
+
+  @Override
+  public void tearStore(NodeId node) throws IOException {
+    EtcdFiles.tearDatabase(setup.data().of(node));
+  }
+
+  @Override
+  public ExternalCluster.Writer startWriter(NemesisCommand.GrowStore command) {
+    return new GreedyWriter(this, auditor, setup.config().seed()).start(command);
+  }
+
+  @Override
+  public CompletableFuture<Long> starve(NodeProcess process, int pauseMs) {
+    return ((EtcdMember) process).throttle.starve(pauseMs);
+  }
+
+  @Override
+  public Optional<ExternalCluster.Certificates> certificates() {
+    return Optional.ofNullable(tls);
   }
 
   /**

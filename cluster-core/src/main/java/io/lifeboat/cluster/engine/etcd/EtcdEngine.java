@@ -15,6 +15,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.text.Phrase;
+import java.io.File;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -46,7 +47,7 @@ public final class EtcdEngine implements ExternalEngine {
               OperatorCommand.RestoreBackup _ ->
               Explanation.ETCD_OWN_BACKUPS;
           case OperatorCommand.RecoverQuorum _ -> Explanation.ETCD_OWN_RECOVERY;
-          case OperatorCommand.RenewCertificates _ -> Explanation.ETCD_NO_TLS;
+
           case NemesisCommand.StepDown _,
               NemesisCommand.ForceElection _,
               NemesisCommand.SplitVote _,
@@ -56,13 +57,12 @@ public final class EtcdEngine implements ExternalEngine {
               Explanation.ETCD_OWN_PROCESS;
           case NemesisCommand.CauseHazard c ->
               switch (c.hazard()) {
-                case SKEW_CLOCK, EXPIRE_CERTIFICATE, REPLACE_KEY, STRANGER ->
-                    Explanation.ETCD_NO_TLS;
+                case SKEW_CLOCK, REPLACE_KEY, STRANGER -> Explanation.ETCD_NO_PEER_TLS;
                 case LOSE_HOST -> Explanation.ETCD_ONLY_HERE;
                 default -> null;
               };
           case SwitchCommand.SetTolerance(ToleranceLevel level) ->
-              level.isSecure() ? Explanation.ETCD_NO_TLS : null;
+              level.isSecure() ? Explanation.ETCD_TLS_AT_START : null;
           case SwitchCommand.SetSwitch set ->
               switch (set.name()) {
                 case VOTE_GUARD, CONFIGURATION_GUARD, CANDIDATE_GUARD, RECORD_GUARD ->
@@ -91,6 +91,16 @@ public final class EtcdEngine implements ExternalEngine {
     } catch (IOException e) {
       return Optional.of(Phrase.of(e));
     }
+  }
+
+  @Override
+  public Optional<Explanation> unavailableReason(Command command) {
+    return switch (command) {
+      case NemesisCommand.SlowDisk _ -> Strace.installed().unavailableReason();
+      case NemesisCommand.StarveHost _, NemesisCommand.FreezeNode _ ->
+          Optional.of(Explanation.ETCD_CANNOT_SUSPEND).filter(_ -> File.separatorChar != '/');
+      default -> Optional.empty();
+    };
   }
 
   @Override

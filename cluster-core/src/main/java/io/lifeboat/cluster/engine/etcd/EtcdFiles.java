@@ -11,10 +11,12 @@ import io.lifeboat.cluster.storage.journal.ScanOptions;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -22,6 +24,7 @@ import java.util.regex.Pattern;
 /** Recognises the files of etcd. Only etcd itself reads them. */
 final class EtcdFiles implements EngineFiles {
   private static final Pattern PEER_URLS = Pattern.compile("peerURLs\\W+?\\[([^\\]]{1,500})]");
+  private static final int PAGE_BYTES = 4_096;
   private static final int MAX_SNAPSHOT_BYTES = 1 << 20;
 
   @Override
@@ -36,6 +39,16 @@ final class EtcdFiles implements EngineFiles {
 
   static boolean hasSnapshot(Path directory) throws IOException {
     return hasFile(directory.resolve("member/snap"), "*.snap");
+  }
+
+  /**
+   * One page is too short for the two headers of a database, so every version exits and says so.
+   */
+  static void tearDatabase(Path directory) throws IOException {
+    try (FileChannel file =
+        FileChannel.open(directory.resolve("member/snap/db"), StandardOpenOption.WRITE)) {
+      file.truncate(PAGE_BYTES);
+    }
   }
 
   static boolean hasDatabase(Path directory) {

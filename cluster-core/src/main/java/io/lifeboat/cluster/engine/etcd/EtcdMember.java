@@ -55,6 +55,8 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
   final EtcdApi api;
   final long quotaBytes;
   final MemberMonitor monitor;
+  final ProcessThrottle throttle;
+  final MetricsWindow metrics = new MetricsWindow();
   private final EtcdCluster cluster;
   private final Path snapshots;
   private final ProgramLauncher.Running process;
@@ -78,13 +80,21 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
     this.cluster = cluster;
     this.snapshots = setup.directory().resolve("member").resolve("snap");
     this.quotaBytes = MemberFlags.quotaBytes(command.command());
-    this.api = new EtcdApi(cluster.ports.clientPort(node), cluster.ports.peerPort(node));
+    this.api = new EtcdApi(cluster.ports.plainPort(node), cluster.ports.peerPort(node));
     this.monitor =
         new MemberMonitor(
             node, setup.facts(), setup.leaders(), cluster.list, setup.config().heartbeatMs());
     MemberLog log =
         new MemberLog(setup.directory().resolveSibling(node + ".log"), monitor, this::askForList);
-    this.process = launcher.launch(node.value(), command, log::accept);
+    this.process =
+        launcher.launch(
+            node.value(),
+            Strace.installed().traceable(command),
+            line -> {
+              log.accept(line);
+              cluster.outputs.onLogLine(node, line);
+            });
+    this.throttle = new ProcessThrottle(process, launcher);
     this.exit =
         process.onExit().thenApply(log::describeExit).whenComplete((reason, error) -> end());
   }
@@ -323,6 +333,11 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
   }
 
   @Override
+  public CompletableFuture<Long> delayDiskWrites(int delayMs) {
+    return throttle.delayFlushes(delayMs);
+  }
+
+  @Override
   public void freeze() {
     setFrozen(true);
   }
@@ -335,7 +350,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
   private void setFrozen(boolean on) {
     frozen = on;
     monitor.setFrozen(on);
-    process.setSuspended(on);
+    throttle.setFrozen(on);
   }
 
   private void disconnect() {
@@ -347,6 +362,7 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
 
   private void end() {
     ended = true;
+    throttle.close();
     monitor.end();
     api.close();
     wake.release();
@@ -392,11 +408,6 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
 
   @Override
   public CompletableFuture<Boolean> cancelPutCorruption() {
-    return refuse(Explanation.ETCD_OWN_PROCESS);
-  }
-
-  @Override
-  public CompletableFuture<Long> delayDiskWrites(int delayMs) {
     return refuse(Explanation.ETCD_OWN_PROCESS);
   }
 

@@ -35,9 +35,11 @@ final class EtcdPorts implements AutoCloseable {
   private static final int BLOCKS = 120;
 
   private final int basePort;
+  private final boolean hasTls;
   private final Map<NodeId, ServerSocket> proxies = new TreeMap<>();
 
-  private EtcdPorts(int basePort) throws IOException {
+  private EtcdPorts(int basePort, boolean hasTls) throws IOException {
+    this.hasTls = hasTls;
     this.basePort = basePort;
     try {
       for (NodeId node : NodeId.ALL) {
@@ -51,20 +53,20 @@ final class EtcdPorts implements AutoCloseable {
   }
 
   /** Claims the ports that this data directory has had, or else free ones. */
-  static EtcdPorts claim(Path root) throws IOException {
+  static EtcdPorts claim(Path root, boolean hasTls) throws IOException {
     Path file = root.resolve(FILE);
     if (Files.exists(file)) {
       String stored = TextFile.read(file, BLOCK).strip();
       if (!stored.matches("[23]\\d{4}")) {
         throw new IOException(file + " has an impossible value: " + stored);
       }
-      return new EtcdPorts(Integer.parseInt(stored));
+      return new EtcdPorts(Integer.parseInt(stored), hasTls);
     }
     int first = ThreadLocalRandom.current().nextInt(BLOCKS);
     for (int i = 0; i < BLOCKS; i++) {
       EtcdPorts ports;
       try {
-        ports = new EtcdPorts(FIRST_BASE + (first + i) % BLOCKS * BLOCK);
+        ports = new EtcdPorts(FIRST_BASE + (first + i) % BLOCKS * BLOCK, hasTls);
       } catch (ExplainedIOException taken) {
         LOG.debug("The next block is tried", taken);
         continue;
@@ -92,10 +94,22 @@ final class EtcdPorts implements AutoCloseable {
   void requireFree(NodeId node) throws IOException {
     listen(clientPort(node)).close();
     listen(peerPort(node)).close();
+    if (hasTls) {
+      listen(plainPort(node)).close();
+    }
   }
 
   int clientPort(NodeId node) {
     return basePort + node.number();
+  }
+
+  /** The client port without TLS, so that Lifeboat can observe a member that clients refuse. */
+  int plainPort(NodeId node) {
+    return clientPort(node) + (hasTls ? 30 : 0);
+  }
+
+  String listenClientUrls(NodeId node) {
+    return clientUrl(node) + (hasTls ? "," + url(plainPort(node)) : "");
   }
 
   private int proxyPort(NodeId node) {
@@ -108,7 +122,7 @@ final class EtcdPorts implements AutoCloseable {
   }
 
   String clientUrl(NodeId node) {
-    return url(clientPort(node));
+    return (hasTls ? "https://" : "http://") + HOST + ":" + clientPort(node);
   }
 
   /** The URL that the member advertises to its peers, which is that of its proxy. */

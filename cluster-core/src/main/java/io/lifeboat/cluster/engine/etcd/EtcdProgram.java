@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -45,9 +46,11 @@ record EtcdProgram(Path path, String version) {
 
   /** The one that the user has named, or else the first on the PATH or in a usual folder. */
   static EtcdProgram find() throws IOException {
-    return find(
-        System.getProperty(EngineKind.ETCD_PATH),
-        searchFolders(Objects.requireNonNullElse(System.getenv("PATH"), "")));
+    return find(System.getProperty(EngineKind.ETCD_PATH), searchFolders());
+  }
+
+  static List<String> searchFolders() {
+    return searchFolders(Objects.requireNonNullElse(System.getenv("PATH"), ""));
   }
 
   static List<String> searchFolders(String searchPath) {
@@ -57,7 +60,11 @@ record EtcdProgram(Path path, String version) {
   }
 
   static EtcdProgram find(@Nullable String named, List<String> folders) throws IOException {
-    Path path = named == null ? search(folders) : Path.of(named).toAbsolutePath();
+    Path path =
+        named == null
+            ? search(fileName(), folders)
+                .orElseThrow(() -> new ExplainedIOException(Explanation.ETCD_MISSING.of()))
+            : Path.of(named).toAbsolutePath();
     if (Files.isDirectory(path)) {
       path = path.resolve(fileName());
     }
@@ -74,13 +81,12 @@ record EtcdProgram(Path path, String version) {
   }
 
   /** Relative entries are skipped, so that no program in the working directory is started. */
-  private static Path search(List<String> folders) throws IOException {
+  static Optional<Path> search(String name, List<String> folders) {
     return folders.stream()
-        .map(folder -> new File(folder.replace("\"", ""), fileName()))
+        .map(folder -> new File(folder.replace("\"", ""), name))
         .filter(file -> file.isAbsolute() && file.isFile() && file.canExecute())
         .findFirst()
-        .orElseThrow(() -> new ExplainedIOException(Explanation.ETCD_MISSING.of()))
-        .toPath();
+        .map(File::toPath);
   }
 
   private static String askVersion(Path path) throws IOException {

@@ -260,6 +260,7 @@ final class MemberFlags {
     ClusterConfig config = setup.config();
     Map<String, String> flags = ownValues(node);
     flags.put(DATA_DIR, setup.data().of(node).toString());
+    flags.put(LISTEN_CLIENT, ports.listenClientUrls(node));
     flags.put(LISTEN_PEER, EtcdPorts.url(ports.peerPort(node)));
     flags.put(STATE, list.wasAddedLater(node) ? "existing" : "new");
     flags.put("election-timeout", Integer.toString(config.electionTimeoutMs()));
@@ -268,6 +269,7 @@ final class MemberFlags {
     // Without these, the load would fill the store and the members' memory within hours.
     flags.put("auto-compaction-retention", "5m");
     flags.put("snapshot-count", "10000");
+    flags.put("metrics", "extensive"); // adds the durations of requests
     flags.put("logger", "zap");
     flags.put("log-outputs", "stderr");
     flags.putAll(additionalFlags(node).flags);

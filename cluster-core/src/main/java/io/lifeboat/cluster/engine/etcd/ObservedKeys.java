@@ -37,6 +37,11 @@ final class ObservedKeys {
     this.auditor = auditor;
   }
 
+  /** The last value that was read of a key of drills; empty text if it has none. */
+  synchronized String valueOf(String key) {
+    return reported.getOrDefault(key, "");
+  }
+
   @Nullable Versioned get(String key) {
     return settings.get(key);
   }

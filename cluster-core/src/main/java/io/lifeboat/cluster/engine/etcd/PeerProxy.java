@@ -23,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,9 @@ final class PeerProxy implements AutoCloseable {
    * active, and accepts changes of members that are not safe.
    */
   private static final int STALL_MS = 5_000;
+
+  /** etcd measures its round trips with this request. */
+  private static final String PROBE = "/raft/probing";
 
   private static final int CHECK_MS = 20;
   private static final int SNAPSHOT_WAIT_SECONDS = 60;
@@ -136,11 +140,12 @@ final class PeerProxy implements AutoCloseable {
     }
     NodeId from = findCallerOnFaultyLink(request).orElse(null);
     if (from != null) {
-      boolean isForClient = path.startsWith("/leases") || path.startsWith("/members/promote/");
+      boolean isDelayed =
+          Stream.of("/leases", "/members/promote/", PROBE).anyMatch(path::startsWith);
       if (network.refuses(from, to)
           || !stallWhileCut(from, to)
           || !stallWhileCut(to, from)
-          || (isForClient && !(arrives(from, to) && arrives(to, from)))) {
+          || (isDelayed && !(arrives(from, to) && arrives(to, from)))) {
         return;
       }
     }
@@ -171,7 +176,19 @@ final class PeerProxy implements AutoCloseable {
                             pids.apply(from)
                                 .filter(pid -> SocketOwners.owns(pid, socket))
                                 .isPresent())
-                    .findFirst());
+                    .findFirst())
+        .or(() -> guessProber(request, suspects));
+  }
+
+  /** Only Linux names the caller. If the links of all peers are faulty, any of them will do. */
+  private Optional<NodeId> guessProber(Request request, List<NodeId> suspects) {
+    List<NodeId> peers =
+        NodeId.ALL.stream()
+            .filter(node -> !node.equals(request.callee) && pids.apply(node).isPresent())
+            .toList();
+    return request.head.subject().equals(PROBE) && suspects.containsAll(peers)
+        ? peers.stream().findFirst()
+        : Optional.empty();
   }
 
   /** Waits as long as a client's message takes on this link. False if it is lost. */

@@ -34,7 +34,11 @@ final class StoreCorruptor {
 
   /** Writes the key first if it has no value. It blocks. */
   static StateCorruptor.Change corrupt(
-      EtcdMember member, Path directory, List<EtcdMember> running, KeyAuditor auditor)
+      EtcdMember member,
+      Path directory,
+      List<EtcdMember> running,
+      KeyAuditor auditor,
+      OutputSampler outputs)
       throws IOException {
     if (read(member).value().isEmpty()) {
       auditor.send(
@@ -54,6 +58,9 @@ final class StoreCorruptor {
       Polling.pause(2 * RETRY_MS);
       String after = read(member).value();
       if (!after.equals(before.value())) {
+        running.forEach(
+            each ->
+                outputs.onValueRead(each.node, KEY, each.equals(member) ? after : before.value()));
         return new StateCorruptor.Change(KEY, before.value(), after, 0);
       }
     }

@@ -43,7 +43,7 @@ class PeerProxyTest {
 
   @BeforeEach
   void open(@TempDir Path data) throws IOException {
-    ports = EtcdPorts.claim(data);
+    ports = EtcdPorts.claim(data, false);
     MessageMonitor monitor =
         new MessageMonitor(
             network,

@@ -57,7 +57,7 @@ class ProxyCostTest {
   void proxyAddsAtMostAFifthToFailover() throws Exception {
     assumeTrue(new EtcdEngine().unavailableReason().isEmpty(), "etcd is not installed");
     Map<Integer, Process> bare = new HashMap<>();
-    try (EtcdPorts ports = EtcdPorts.claim(bareRoot);
+    try (EtcdPorts ports = EtcdPorts.claim(bareRoot, false);
         EmbeddedCluster cluster =
             new EmbeddedCluster(CONFIG.withWorkload(CONFIG.workload().withEnabled(false)))) {
       FactWatch facts = new FactWatch(cluster);

@@ -189,7 +189,7 @@ record AlarmConditionMonitor(
       return signals;
     }
     Map<AlarmKey, Signal> symptoms = new HashMap<>(signals);
-    symptoms.keySet().removeIf(key -> !key.kind().isSymptom());
+    symptoms.keySet().removeIf(key -> !key.kind().isSymptom() && !key.kind().isAlert());
     return symptoms;
   }
 

@@ -14,6 +14,7 @@ import static io.lifeboat.console.application.state.alarm.AlarmPriority.HIGH;
 import static io.lifeboat.console.application.state.alarm.AlarmPriority.LOW;
 import static io.lifeboat.console.application.state.alarm.AlarmPriority.MEDIUM;
 import static io.lifeboat.console.application.state.alarm.AlarmTrait.ABOUT_CLIENTS;
+import static io.lifeboat.console.application.state.alarm.AlarmTrait.ALERT;
 import static io.lifeboat.console.application.state.alarm.AlarmTrait.DAMAGE;
 import static io.lifeboat.console.application.state.alarm.AlarmTrait.DETAILED_TITLE;
 import static io.lifeboat.console.application.state.alarm.AlarmTrait.DISRUPTS;
@@ -47,6 +48,10 @@ public enum AlarmKind {
   CANNOT_TELL(CRITICAL, DETECTION, 0, 0, 0, DAMAGE),
   STORE_CORRUPT(CRITICAL, DETECTION, 0, 0, 1_000, DETAILED_TITLE, REFUSES_WRITES),
   EMERGENCY(CRITICAL, DEGRADATION, 5_000, 0, 1_000, SYMPTOM),
+  INSUFFICIENT_MEMBERS(CRITICAL, OVERVIEW, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  MEMBER_WITHOUT_LEADER(CRITICAL, LINKS, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  GRPC_REQUESTS_SLOW(CRITICAL, LOAD, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  QUOTA_LOW_SPACE(CRITICAL, DETECTION, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
   REQUESTS_FAILING(HIGH, DEGRADATION, 2_500, 3, 2_000, DETAILED_TITLE, ABOUT_CLIENTS),
   QUORUM_MARGIN_ZERO(HIGH, OVERVIEW, 1_000, 0, 1_000, SYMPTOM),
   STALE_LEADER(HIGH, NODE, 1_000, 0, 500, PER_NODE),
@@ -70,6 +75,15 @@ public enum AlarmKind {
   BREAKER_OPEN(MEDIUM, DEGRADATION, 0, 0, 2_000, SYMPTOM),
   POLICY_FAULTED(MEDIUM, DEGRADATION, 0, 0, 1_000),
   REPAIR_FAILED(MEDIUM, DETECTION, 0, 0, 0, PER_NODE, SYMPTOM),
+  MEMBERS_DOWN(MEDIUM, OVERVIEW, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  HIGH_LEADER_CHANGES(MEDIUM, TIMELINE, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  FAILED_GRPC_REQUESTS(MEDIUM, LOAD, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  FAILED_PROPOSALS(MEDIUM, LOAD, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  COMMUNICATION_SLOW(MEDIUM, LINKS, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  HIGH_FSYNC_DURATIONS(MEDIUM, NODE, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  HIGH_COMMIT_DURATIONS(MEDIUM, NODE, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  DATABASE_GROWTH(MEDIUM, DETECTION, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  HIGH_FRAGMENTATION(MEDIUM, DETECTION, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
   DEGRADED(LOW, DEGRADATION, 5_000, 0, 1_000, ABOUT_CLIENTS),
   NODE_DOWN(LOW, OVERVIEW, 1_000, 0, 0, PER_NODE, DETAILED_TITLE, DISRUPTS),
   FORCE_EXPIRING(LOW, DEGRADATION, 0, 0, 0, SYMPTOM),
@@ -175,9 +189,14 @@ public enum AlarmKind {
     return has(ABOUT_CLIENTS);
   }
 
-  /** Whether it leaves the cause of a fault open. A trainee on call gets only these alarms. */
+  /** Whether it leaves the cause of a fault open. A trainee on call gets these alarms. */
   public boolean isSymptom() {
     return has(SYMPTOM) || isAboutClients();
+  }
+
+  /** Whether the monitoring of an external engine has it. A trainee on call gets these too. */
+  public boolean isAlert() {
+    return has(ALERT);
   }
 
   boolean has(AlarmTrait trait) {

@@ -10,6 +10,8 @@ enum AlarmTrait {
   ABOUT_CLIENTS,
   /** It leaves the cause open, as the alarms about clients do. */
   SYMPTOM,
+  /** The makers of an external engine define it, on its members' own metrics. */
+  ALERT,
   /** A replica is known to be damaged, for which a policy degrades the service. */
   DAMAGE,
   /** The store refuses writes. That looks like overload at the gateway, which counts refusals. */

@@ -69,7 +69,8 @@ public final class Narrator {
     return switch (fact) {
       case Fact.HostClock f -> DeploymentEvents.describeHostChange(context, f);
       case Fact.ConnectionRefused f -> DeploymentEvents.describeRefusal(f);
-      case Fact.Level _, Fact.OperationHistory _, Fact.OperationsJudged _ -> null;
+      case Fact.Level _, Fact.OutputSampled _, Fact.OperationHistory _, Fact.OperationsJudged _ ->
+          null;
       case Fact.ClusterStarting f -> ProcessEvents.starting(f);
       case Fact.ClusterStopped _ -> ProcessEvents.stopped();
       case Fact.FactsDropped f -> ProcessEvents.factsDropped(f.count());

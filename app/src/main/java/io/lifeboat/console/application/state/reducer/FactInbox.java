@@ -121,6 +121,7 @@ final class FactInbox {
       case Fact.NodesHosted _,
           Fact.Certificates _,
           Fact.MembersSetUp _,
+          Fact.MetricsScraped _,
           Fact.KeysObserved _,
           Fact.ValuesSampled _,
           Fact.RequestAnswered _,

@@ -76,7 +76,11 @@ record FactRouter(StateBuilder builder) {
         NodeLifecycleReducer.onHistoryRestarted(builder, f);
         onExternalFact(f);
       }
-      case Fact.MembersSetUp _, Fact.KeysObserved _, Fact.SpaceAlarm _, Fact.StoreAlarm _ ->
+      case Fact.MembersSetUp _,
+          Fact.KeysObserved _,
+          Fact.MetricsScraped _,
+          Fact.SpaceAlarm _,
+          Fact.StoreAlarm _ ->
           onExternalFact(record.fact());
       case Fact.NodeFrozen _, Fact.NodeUnfrozen _, Fact.NodeAnswering _, Fact.TermAdvanced _ -> {}
       case Fact.RoleChanged f -> RaftReducer.onRoleChanged(builder, f);
@@ -99,6 +103,9 @@ record FactRouter(StateBuilder builder) {
           builder.detection = DetectionReducer.onRepairWaiting(builder.detection, f);
       case Fact.StateReceived _, Fact.StoreDiscarded _ -> {
         // It appears only in the event log.
+      }
+      case Fact.OutputSampled _ -> {
+        // It appears only in a debrief.
       }
       case Fact.RecordWithheld f -> builder.addMark(TimelineMark.Kind.DAMAGE, f.node());
       case Fact.ConfigurationChanged f -> RaftReducer.onConfigurationChanged(builder, f);

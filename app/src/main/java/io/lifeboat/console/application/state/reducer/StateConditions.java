@@ -41,6 +41,7 @@ final class StateConditions {
                     AlarmKind.DISK_FULL, new AlarmSubject.Disk(full.node(), full.disk()), null));
     all.addStoreAlarms(deployment.external().alarms());
     all.addCertificates(deployment.certificates());
+    all.found.addAll(AlertConditions.of(state));
     return all.found;
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.oncall;
 
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.ObjectReader;
@@ -9,10 +10,13 @@ import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillParser;
+import io.lifeboat.console.application.training.drill.file.DrillTask;
+import io.lifeboat.console.application.training.drill.file.Standard;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
@@ -24,8 +28,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class CaseWriter {
 
-  private static final Pattern NODE = Pattern.compile("\\bn([1-9])\\b");
+  private static final Pattern NODE = Pattern.compile("(\\bn(?=[1-9]\\b)|\\$N(?=[1-9]_))([1-9])");
   private static final int MAX_DELAY_MS = 12_000;
+
+  /** A shell opens only with the page. */
+  private static final int MAX_TERMINAL_DELAY_MS = 2_000;
+
+  private static final int TERMINAL_ELECTION_TIMEOUT_MS = 2_000;
 
   /** How long another team works on a fault. */
   private static final int TEAM_MS = 20_000;
@@ -43,7 +52,10 @@ final class CaseWriter {
     SplittableRandom random = new SplittableRandom(seed).split().split();
     String text = permuteNodes(source, random);
     ObjectNode file = (ObjectNode) JsonMappers.tree(text);
-    delay(file, random.nextInt(MAX_DELAY_MS));
+    delay(file, random.nextInt(source.needsTerminal() ? MAX_TERMINAL_DELAY_MS : MAX_DELAY_MS));
+    if (source.needsTerminal()) {
+      disguise(file, source, random);
+    }
     String id = source.idOnCall();
     try {
       Located document = Located.parse(id, text);
@@ -60,7 +72,12 @@ final class CaseWriter {
       file.set("title", BilingualText.of(Text.of(title, source.title())).toJson());
       file.set(
           "story",
-          BilingualText.of(Text.of(OnCallMsg.STORY, complaint, String.valueOf(seed))).toJson());
+          BilingualText.of(
+                  Text.of(
+                      source.needsTerminal() ? OnCallMsg.STORY_IN_TERMINAL : OnCallMsg.STORY,
+                      complaint,
+                      String.valueOf(seed)))
+              .toJson());
       JsonNode mitigation = file.path(DrillParser.MITIGATION.name());
       file.set("tasks", NeutralTasks.of(DrillParser.parse(id, text), seed, mitigation));
       int teamMs = mitigation.isMissingNode() ? TEAM_MS : TEAM_WITH_MITIGATION_MS;
@@ -71,10 +88,26 @@ final class CaseWriter {
       file.path("cure")
           .findParents("task")
           .forEach(step -> ((ObjectNode) step).put("task", NeutralTasks.RECOVERY));
-      file.withObjectProperty("limits").put("timeMs", NeutralTasks.TIME_MS);
+      file.withObjectProperty("limits").put("timeMs", NeutralTasks.timeMs(source));
       return DrillParser.parse(id, file.toString());
     } catch (BadScenarioException e) {
       throw new IllegalStateException(id, e);
+    }
+  }
+
+  /** Neither TLS nor a flag may tell the cases apart, and no answer is written into a key. */
+  private static void disguise(ObjectNode file, Drill source, SplittableRandom random) {
+    ObjectNode cluster = file.withObjectProperty("cluster");
+    cluster
+        .put("electionTimeoutMs", TERMINAL_ELECTION_TIMEOUT_MS)
+        .put("heartbeatMs", ClusterConfig.DEFAULT_HEARTBEAT_MS);
+    if (random.nextInt(3) == 0) {
+      cluster.put("tolerance", "high");
+    }
+    for (DrillTask task : source.tasks()) {
+      if (task.standard() instanceof Standard.KeyNames asks) {
+        file.withArrayProperty("solution").removeIf(line -> line.asString().contains(asks.key()));
+      }
     }
   }
 
@@ -86,8 +119,9 @@ final class CaseWriter {
     return NODE.matcher(source.text())
         .replaceAll(
             node -> {
-              int index = Integer.parseInt(node.group(1)) - 1;
-              return index < numbers.size() ? "n" + numbers.get(index) : node.group();
+              int index = Integer.parseInt(node.group(2)) - 1;
+              return Matcher.quoteReplacement(
+                  index < numbers.size() ? node.group(1) + numbers.get(index) : node.group());
             });
   }
 

@@ -19,58 +19,71 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes tasks whose words, points and time limits are the same in every case. The two that wait
- * for an alarm count only once it is raised, and the cause has 40 % of the other points.
+ * for an alarm count only once it is raised, and the cause has at most 40 % of the other points.
  */
 final class NeutralTasks {
 
   static final String RECOVERY = "restore";
-  static final int TIME_MS = 480_000;
 
-  private static final int WITHIN_MS = TIME_MS / 2;
+  private static final Budget IN_CONSOLE = new Budget(480_000, 120_000, 25, 20);
+
+  /** Typing takes longer. The checklist sees no slow member, so the recovery must decide too. */
+  private static final Budget IN_TERMINAL = new Budget(900_000, 240_000, 30, 30);
+
   private static final int ASKED_AFTER_MS = 3_000;
   private static final int HELD_MS = 3_000;
   private static final int ACKNOWLEDGE_WITHIN_MS = 60_000;
-  private static final int MITIGATE_WITHIN_MS = 120_000;
 
   /** Longer than the calm between two waves of elections. */
   private static final int MITIGATED_MS = 8_000;
 
   private static final int ACKNOWLEDGE_POINTS = 5;
 
-  /** Without these, the pass mark is out of reach. */
-  private static final int MITIGATE_POINTS = 25;
-
   private static final int CAUSE_POINTS = 20;
-  private static final int RECOVERY_POINTS = 20;
+
   private static final int DATA_POINTS = 10;
 
+  /**
+   * @param mitigatePoints without these, the pass mark is out of reach
+   */
+  private record Budget(int timeMs, int mitigateMs, int mitigatePoints, int recoveryPoints) {
+    static Budget of(Drill source) {
+      return source.needsTerminal() ? IN_TERMINAL : IN_CONSOLE;
+    }
+  }
+
   private NeutralTasks() {}
+
+  static int timeMs(Drill source) {
+    return Budget.of(source).timeMs;
+  }
 
   /**
    * @param mitigation the text on what helps the clients at once; missing if nothing does
    */
   static ArrayNode of(Drill source, long seed, JsonNode mitigation) {
-    ArrayNode tasks = JsonMappers.ONE_LINE.createArrayNode().add(acknowledge());
+    ArrayNode tasks = JsonMappers.ONE_LINE.createArrayNode().add(acknowledge(source));
+    int withinMs = timeMs(source) / 2;
     if (!mitigation.isMissingNode()) {
-      tasks.add(mitigate(mitigation));
+      tasks.add(mitigate(source, mitigation));
     }
 
     ObjectNode cause = task("diagnose", CAUSE_POINTS, OnCallMsg.CAUSE_MET, OnCallMsg.CAUSE_NOT_MET);
     cause.set("cue", words(OnCallMsg.CAUSE).put("brokenMs", ASKED_AFTER_MS));
-    cause.set("standard", standard("diagnose").put("withinMs", WITHIN_MS));
-    cause.set("hints", hints(source, Standard.Diagnose.class::isInstance));
+    cause.set("standard", standard("diagnose").put("withinMs", withinMs));
+    cause.set("hints", hints(source, Standard::asksForCause));
 
     boolean isRepairedByOthers =
         source.selectMalfunctions(seed).stream().allMatch(each -> each.repairedAfterMs() > 0);
     ObjectNode recover =
         task(
             RECOVERY,
-            RECOVERY_POINTS,
+            Budget.of(source).recoveryPoints,
             isRepairedByOthers ? OnCallMsg.RECOVER_BY_OTHERS : OnCallMsg.RECOVER_MET,
             OnCallMsg.RECOVER_NOT_MET);
     recover.set("cue", words(OnCallMsg.RECOVER).put("after", "diagnose"));
     recover.set(
-        "standard", recovery(source, seed).put("heldMs", HELD_MS).put("withinMs", WITHIN_MS));
+        "standard", recovery(source, seed).put("heldMs", HELD_MS).put("withinMs", withinMs));
     recover.set("hints", hints(source, Standard::isRecovery));
 
     ObjectNode data = task("data", DATA_POINTS, OnCallMsg.DATA_MET, OnCallMsg.DATA_NOT_MET);
@@ -79,29 +92,48 @@ final class NeutralTasks {
     return tasks.add(cause).add(recover).add(data);
   }
 
-  private static ObjectNode acknowledge() {
+  private static ObjectNode acknowledge(Drill source) {
     ObjectNode task =
         task(
             "acknowledge",
             ACKNOWLEDGE_POINTS,
             OnCallMsg.ACKNOWLEDGE_MET,
             OnCallMsg.ACKNOWLEDGE_NOT_MET);
-    task.set("cue", cue(OnCallMsg.ACKNOWLEDGE, AlarmKind::isSymptom));
+    task.set(
+        "cue",
+        cue(
+            OnCallMsg.ACKNOWLEDGE,
+            source.needsTerminal() ? AlarmKind::isAlert : AlarmKind::isSymptom));
     return task.set("standard", standard("acknowledge").put("withinMs", ACKNOWLEDGE_WITHIN_MS));
   }
 
-  private static ObjectNode mitigate(JsonNode how) {
+  private static ObjectNode mitigate(Drill source, JsonNode how) {
     ObjectNode task =
-        task("mitigate", MITIGATE_POINTS, OnCallMsg.MITIGATE_MET, OnCallMsg.MITIGATE_MET);
+        task(
+            "mitigate",
+            Budget.of(source).mitigatePoints,
+            OnCallMsg.MITIGATE_MET,
+            OnCallMsg.MITIGATE_MET);
     task.set("notMet", how);
     task.set(
         "cue",
         cue(
             OnCallMsg.MITIGATE,
-            kind -> kind.isAboutClients() || kind == AlarmKind.LEADER_FLAPPING));
-    return task.set(
-        "standard",
-        standard("mitigate").put("heldMs", MITIGATED_MS).put("withinMs", MITIGATE_WITHIN_MS));
+            kind ->
+                source.needsTerminal()
+                    ? kind.isAlert()
+                    : kind.isAboutClients() || kind == AlarmKind.LEADER_FLAPPING));
+    ObjectNode goal =
+        standard("mitigate")
+            .put("heldMs", MITIGATED_MS)
+            .put("withinMs", Budget.of(source).mitigateMs);
+    for (DrillTask own : source.tasks()) {
+      if (own.standard() instanceof Standard.Mitigate asks && asks.mostMs() > 0) {
+        goal.put("mostMs", asks.mostMs()).put("heldMs", asks.heldMs());
+        task.set("hints", hints(source, asks::equals));
+      }
+    }
+    return task.set("standard", goal);
   }
 
   private static ObjectNode cue(OnCallMsg words, Predicate<AlarmKind> isTrigger) {
@@ -115,6 +147,9 @@ final class NeutralTasks {
 
   /** The margin says nothing about a wrong value, a bad link or slow answers. */
   private static ObjectNode recovery(Drill source, long seed) {
+    if (source.needsTerminal()) {
+      return standard("healthy");
+    }
 
     if (source.selectMalfunctions(seed).stream()
         .allMatch(

@@ -1,26 +1,40 @@
 package io.lifeboat.console.application.training.oncall;
 
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.file.BlindDrill;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.play.DrillHistory;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Draws one of the built-in drills and incidents that have a customer's complaint. */
-public final class OnCall {
+public enum OnCall {
+  /** The cases that are solved in the console. */
+  IN_CONSOLE,
+  /** The cases on an external engine, which are solved with its own tools. */
+  IN_TERMINAL;
 
   /** The name on the command line. */
   public static final String NAME = "on-call";
 
-  private OnCall() {}
+  /** With an external engine, these need signals or a tracer. */
+  private static final Set<MalfunctionKind> NOT_ON_EVERY_SYSTEM =
+      Set.of(MalfunctionKind.DISK_SLOW, MalfunctionKind.HOST_STARVED, MalfunctionKind.NODE_FROZEN);
 
-  /** The case of a seed, which is the same for every trainee. */
-  public static Drill draw(long seed) {
+  public static OnCall of(boolean inTerminal) {
+    return inTerminal ? IN_TERMINAL : IN_CONSOLE;
+  }
+
+  /** The case of a seed, which is the same for every trainee and on every machine. */
+  public Drill draw(long seed) {
     return CaseWriter.write(sourceOf(seed), seed);
   }
 
@@ -29,35 +43,54 @@ public final class OnCall {
     return drill.isOnCall() && drill.id().startsWith(NAME + "-");
   }
 
-  /** Starts a case that suits the trainee's results. */
+  /** Starts a case of the kind that the list shows, and that suits the trainee's results. */
   public static void start(DrillController drills) {
     start(drills, DrillController.randomSeed());
   }
 
   /** Starts the case of this seed, or of the next one that suits the trainee's results. */
   public static void start(DrillController drills, long firstSeed) {
-    long seed = preferredSeed(firstSeed, drills.results().done());
-    drills.choose(draw(seed), seed);
+    OnCall cases = of(drills.isInTerminal());
+    long seed = cases.preferredSeed(firstSeed, drills.results().done());
+    drills.choose(cases.draw(seed), seed);
   }
 
   /**
-   * Returns the first seed from {@code first} on whose case the trainee has passed least often, on
-   * call or as a drill.
+   * Returns the first seed from {@code first} on whose case can run on this machine, and the
+   * trainee has passed least often, on call or as a drill.
    *
    * @param history the results of this trainee only
    */
-  public static long preferredSeed(long first, List<DrillHistory.Attempt> history) {
+  public long preferredSeed(long first, List<DrillHistory.Attempt> history) {
+    return preferredSeed(
+        first, history, source -> DrillCluster.unavailableFault(source, first).isEmpty());
+  }
+
+  long preferredSeed(long first, List<DrillHistory.Attempt> history, Predicate<Drill> canRun) {
     List<String> passed =
         history.stream()
             .filter(DrillHistory.Attempt::wasPassed)
             .map(DrillHistory.Attempt::drill)
             .toList();
-    int least = sources().stream().mapToInt(each -> countPasses(each, passed)).min().orElseThrow();
+    int least =
+        sources().stream()
+            .filter(canRun)
+            .mapToInt(each -> countPasses(each, passed))
+            .min()
+            .orElseThrow();
     long seed = first;
-    while (countPasses(sourceOf(seed), passed) > least) {
+    while (!canRun.test(sourceOf(seed)) || countPasses(sourceOf(seed), passed) > least) {
       seed++;
     }
     return seed;
+  }
+
+  /** The first seed from {@code first} on whose case runs on every system, as a class needs it. */
+  public long portableSeed(long first) {
+    return preferredSeed(
+        first,
+        List.of(),
+        source -> this == IN_CONSOLE || NOT_ON_EVERY_SYSTEM.stream().noneMatch(source::mayHave));
   }
 
   private static int countPasses(Drill source, List<String> passed) {
@@ -65,18 +98,18 @@ public final class OnCall {
   }
 
   /** The generator is split, because the same seed also draws the case's malfunctions. */
-  private static Drill sourceOf(long seed) {
+  private Drill sourceOf(long seed) {
     return sources().get(new SplittableRandom(seed).split().nextInt(sources().size()));
   }
 
-  static List<Drill> sources() {
-    return Holder.SOURCES;
+  List<Drill> sources() {
+    return Holder.SOURCES.stream().filter(each -> of(each.needsTerminal()) == this).toList();
   }
 
   private static final class Holder {
     static final List<Drill> SOURCES =
         Stream.of(
-                BuiltInDrills.NAMES.stream().map(BuiltInDrills::load),
+                BuiltInDrills.ALL.stream().map(BuiltInDrills::load),
                 BuiltInIncidents.all().stream().map(Incident::drill),
                 Stream.of(BlindDrill.drill()))
             .flatMap(drills -> drills)

@@ -36,8 +36,10 @@ import org.jspecify.annotations.Nullable;
 final class DrillBar extends ClassToolbar {
   private static final Pattern SEED = Pattern.compile("-?\\d{1,18}");
 
-  /** Stands for all cases in the list. The seed draws the one that starts. */
-  private final Drill onCall = OnCall.draw(0);
+  /** Each stands for all its cases in the list. The seed draws the one that starts. */
+  private final Drill onCall = OnCall.IN_CONSOLE.draw(0);
+
+  private final Drill onCallInTerminal = OnCall.IN_TERMINAL.draw(0);
 
   private final DrillController drills;
   private final Confirmation confirmation;
@@ -73,7 +75,7 @@ final class DrillBar extends ClassToolbar {
                 .plan()
                 .latest()
                 .map(ClassPlan.Round::seed)
-                .orElseGet(DrillController::randomSeed)));
+                .orElseGet(() -> OnCall.IN_TERMINAL.portableSeed(DrillController.randomSeed()))));
     seed.setPrefColumnCount(5);
     seed.accessibleTextProperty().bind(i18n.bind(DrillMsg.SEED));
     Label seedName = Labels.bound(i18n.bind(DrillMsg.SEED), "muted");
@@ -81,11 +83,13 @@ final class DrillBar extends ClassToolbar {
   }
 
   private Drill entryOf(Drill started) {
-    return OnCall.hasDrawn(started) ? onCall : started;
+    Drill allCases = started.needsTerminal() ? onCallInTerminal : onCall;
+    return OnCall.hasDrawn(started) ? allCases : started;
   }
 
   private String name(Drill entry) {
-    return i18n.text(entry.equals(onCall) ? Text.of(OnCallMsg.TITLE) : ClassFormatter.title(entry));
+    OnCallMsg cases = entry.needsTerminal() ? OnCallMsg.TITLE_IN_TERMINAL : OnCallMsg.TITLE;
+    return i18n.text(OnCall.hasDrawn(entry) ? Text.of(cases) : ClassFormatter.title(entry));
   }
 
   /** The closed list, which a projector may show while the class plays. */
@@ -113,7 +117,10 @@ final class DrillBar extends ClassToolbar {
       return;
     }
     long number = Long.parseLong(seed.getText().strip());
-    Drill chosen = OnCall.hasDrawn(drill.getValue()) ? OnCall.draw(number) : drill.getValue();
+    Drill chosen =
+        OnCall.hasDrawn(drill.getValue())
+            ? OnCall.of(drill.getValue().needsTerminal()).draw(number)
+            : drill.getValue();
     Set<Integer> seats = only.stream().map(ClassRow::seat).collect(Collectors.toSet());
     long working =
         (only.isEmpty() ? roster().rows() : only)
@@ -207,7 +214,7 @@ final class DrillBar extends ClassToolbar {
                       offered.stream().map(DrillController.ListEntry::drill),
                       BuiltInIncidents.all().stream().map(Incident::drill))
                   .toList());
-      drill.getItems().add(onCall);
+      drill.getItems().addAll(onCallInTerminal, onCall);
       List<String> ids = drill.getItems().stream().map(Drill::id).toList();
       drill.getSelectionModel().select(Math.max(0, ids.indexOf(chosen)));
     }

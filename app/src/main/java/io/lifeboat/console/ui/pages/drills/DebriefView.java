@@ -12,6 +12,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.debrief.Lesson;
+import io.lifeboat.console.application.training.drill.debrief.Reasons;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.play.DrillController;
@@ -185,7 +186,7 @@ public final class DebriefView extends BorderPane {
                 : sum.end() == LogbookCommand.DrillEnd.DONE
                     ? decision
                     : Wording.joinSentences(decision, DrillFormatter.endReason(sum.end()))));
-    showEvidence(debrief.reasons().evidence());
+    showEvidence(debrief.reasons());
     verdict.setText(i18n.text(DrillFormatter.verdict(sum)));
     Labels.setTroubled(verdict, !sum.passed());
     Labels.setTroubled(total, !sum.passed());
@@ -228,9 +229,15 @@ public final class DebriefView extends BorderPane {
     showNext();
   }
 
-  private void showEvidence(List<Text> lines) {
+  private void showEvidence(Reasons reasons) {
+    List<Text> lines = reasons.evidence();
     evidence.getChildren().setAll(Labels.of(i18n.text(EvidenceMsg.HEADING), "lesson-heading"));
     lines.forEach(line -> evidence.getChildren().add(Labels.of(i18n.text(line))));
+    if (!reasons.transcript().isEmpty()) {
+      evidence
+          .getChildren()
+          .add(Labels.of(String.join("\n", reasons.transcript()), "command-line"));
+    }
     Labels.setShown(evidence, !lines.isEmpty());
   }
 

@@ -235,7 +235,7 @@ public final class DrillCatalogue extends BorderPane {
 
   private void startOnCall() {
     if (isSeedTyped) {
-      start(OnCall.draw(Long.parseLong(seed.getText().strip())));
+      start(OnCall.of(inTerminal.isSelected()).draw(Long.parseLong(seed.getText().strip())));
     } else {
       OnCall.start(drills, Long.parseLong(seed.getText().strip()));
     }

@@ -131,7 +131,7 @@ class FourTraineesTest {
 
   private static SeededDrill drawCase(String source) {
     return LongStream.range(SEED, SEED + 1_000)
-        .mapToObj(seed -> new SeededDrill(OnCall.draw(seed), seed))
+        .mapToObj(seed -> new SeededDrill(OnCall.IN_CONSOLE.draw(seed), seed))
         .filter(each -> each.drill().id().equals(OnCall.NAME + "-" + source))
         .findFirst()
         .orElseThrow();

@@ -37,6 +37,13 @@ record PlayedDrill(
     DrillProgress progress = reducer.progress();
     return IntStream.range(0, progress.malfunctions().size())
         .filter(i -> !progress.evidence().clues().containsKey(i))
+        .filter(
+            i ->
+                progress
+                    .evidence()
+                    .outputs()
+                    .transcriptOf(progress.malfunctions().get(i))
+                    .isEmpty())
         .mapToObj(i -> progress.malfunctions().get(i).kind())
         .toList();
   }

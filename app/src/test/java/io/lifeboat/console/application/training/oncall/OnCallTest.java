@@ -39,16 +39,17 @@ class OnCallTest {
 
   @Test
   void seedFixesCaseAndSeedsReachAllCases() {
-    assertThat(OnCall.draw(-5).text()).isEqualTo(OnCall.draw(-5).text());
-    assertThat(LongStream.range(0, 200).mapToObj(seed -> OnCall.draw(seed).id()).distinct())
-        .hasSameSizeAs(OnCall.sources())
+    assertThat(OnCall.IN_CONSOLE.draw(-5).text()).isEqualTo(OnCall.IN_CONSOLE.draw(-5).text());
+    assertThat(
+            LongStream.range(0, 200).mapToObj(seed -> OnCall.IN_CONSOLE.draw(seed).id()).distinct())
+        .hasSameSizeAs(OnCall.IN_CONSOLE.sources())
         .contains("on-call-blind", "on-call-half-dead-switch", "on-call-the-leader-dies");
   }
 
   @Test
   void casesLookAlikeAndKeepTheirLessons() throws Exception {
     Set<Object> looks = new HashSet<>();
-    for (Drill source : OnCall.sources()) {
+    for (Drill source : OnCall.IN_CONSOLE.sources()) {
       Drill drawn = CaseWriter.write(source, 3);
       looks.add(
           List.of(
@@ -68,7 +69,7 @@ class OnCallTest {
 
   @Test
   void causeHasAtMostFortyPercentOfPointsThatAlwaysCount() {
-    for (Drill source : OnCall.sources()) {
+    for (Drill source : OnCall.IN_CONSOLE.sources()) {
       List<DrillTask> certain =
           CaseWriter.write(source, 3).tasks().stream()
               .filter(task -> !(task.cue().when() instanceof Cue.Raised))
@@ -143,22 +144,27 @@ class OnCallTest {
   @Test
   void drawsEveryCaseBeforeRepeatingPassedOne() {
     List<DrillHistory.Attempt> history = new ArrayList<>();
-    for (int i = 0; i < OnCall.sources().size(); i++) {
-      history.add(attempt(OnCall.draw(OnCall.preferredSeed(1, history)).id(), true));
+    for (int i = 0; i < OnCall.IN_CONSOLE.sources().size(); i++) {
+      history.add(
+          attempt(OnCall.IN_CONSOLE.draw(OnCall.IN_CONSOLE.preferredSeed(1, history)).id(), true));
     }
     assertThat(history).doesNotHaveDuplicates();
-    assertThat(OnCall.preferredSeed(1, history)).isEqualTo(1);
+    assertThat(OnCall.IN_CONSOLE.preferredSeed(1, history)).isEqualTo(1);
     assertThat(
-            OnCall.preferredSeed(
+            OnCall.IN_CONSOLE.preferredSeed(
                 1, new DrillHistory.LoadResult(history.subList(0, 1), 0, "Ada").of("Bo").done()))
         .isEqualTo(1);
-    assertThat(OnCall.preferredSeed(1, List.of(attempt(OnCall.draw(1).id(), false)))).isEqualTo(1);
+    assertThat(
+            OnCall.IN_CONSOLE.preferredSeed(
+                1, List.of(attempt(OnCall.IN_CONSOLE.draw(1).id(), false))))
+        .isEqualTo(1);
   }
 
   @Test
   void classSeesTitleOnlyAfterTheRound() {
     Messages english = Messages.strict(Language.ENGLISH);
-    for (Drill drill : List.of(OnCall.draw(1), BuiltInIncidents.load("empty-disk").drill())) {
+    for (Drill drill :
+        List.of(OnCall.IN_CONSOLE.draw(1), BuiltInIncidents.load("empty-disk").drill())) {
       ClassPlan.Round round = new ClassPlan.Round(1, drill, 1, Set.of());
       assertThat(english.format(ClassFormatter.round(round, new ClassPlan(List.of(round), 0))))
           .startsWith("On call")

@@ -171,6 +171,8 @@ public final class DrillFormatter {
       }
       case Standard.HasSpace space ->
           Text.of(DrillMsg.STANDARD_SPACE, space.heldMs() / MS_PER_SECOND, within);
+      case Standard.Healthy healthy ->
+          Text.of(DrillMsg.STANDARD_HEALTHY, healthy.heldMs() / MS_PER_SECOND, within);
       case Standard.KeepServing keep ->
           Text.of(DrillMsg.STANDARD_KEEP_SERVING, keep.mostMs() / MS_PER_SECOND);
       case Standard.KeepData _ -> Text.of(DrillMsg.STANDARD_KEEP_DATA);

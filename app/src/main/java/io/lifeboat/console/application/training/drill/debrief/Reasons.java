@@ -26,13 +26,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param decision what decided it; null if the verdict says it all
  * @param evidence how one could tell each malfunction
+ * @param transcript the commands and output to which the evidence refers
  */
-public record Reasons(@Nullable Text decision, List<Text> evidence) {
+public record Reasons(@Nullable Text decision, List<Text> evidence, List<String> transcript) {
   private static final KeysByName<MalfunctionKind> UNLIKE =
       KeysByName.of(MalfunctionKind.class, EvidenceMsg.class, "unlike-*");
 
   public Reasons {
     evidence = List.copyOf(evidence);
+    transcript = List.copyOf(transcript);
   }
 
   static Reasons of(DrillProgress progress, DrillScore score) {
@@ -42,6 +44,9 @@ public record Reasons(@Nullable Text decision, List<Text> evidence) {
         decision,
         IntStream.range(0, progress.malfunctions().size())
             .mapToObj(each -> describeEvidence(each, progress))
+            .toList(),
+        progress.malfunctions().stream()
+            .flatMap(each -> progress.evidence().outputs().transcriptOf(each).stream())
             .toList());
   }
 
@@ -122,6 +127,9 @@ public record Reasons(@Nullable Text decision, List<Text> evidence) {
         MalfunctionKind.describe(
                 kind.word(), kind.isNodeSpecific() ? malfunction.nodes() : List.of())
             .capitalised();
+    if (!progress.evidence().outputs().transcriptOf(malfunction).isEmpty()) {
+      return Text.of(EvidenceMsg.IN_TERMINAL, what, UNLIKE.text(kind));
+    }
     Evidence.Clue clue = progress.evidence().clues().get(position);
     if (clue == null) {
       return Text.of(

@@ -21,6 +21,7 @@ import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +98,9 @@ public record Drill(
           .withSegmentKb(segmentKb)
           .withWorkload(workload)
           .withTolerance(tolerance)
+          // With an external engine, this level stands for TLS, and its clients have no gateway.
+          .withStrategies(
+              engine.isExternal() && tolerance.isSecure() ? Set.of() : tolerance.strategies())
           .withEngine(engine)
           .withHosting(hosting)
           .withAccess(Access.FULL.withRole(AccessRole.OPERATOR));
@@ -166,6 +170,20 @@ public record Drill(
   /** Whether the seed chooses malfunctions. */
   public boolean isDrawn() {
     return malfunctions.stream().anyMatch(draw -> draw.count() < draw.of().size());
+  }
+
+  /** Whether any seed draws such a malfunction. */
+  public boolean mayHave(MalfunctionKind kind) {
+    return malfunctions.stream()
+        .flatMap(pool -> pool.of().stream())
+        .anyMatch(each -> each.kind() == kind);
+  }
+
+  /** Whether the size of the store is the problem to solve. */
+  public boolean isAboutSpace() {
+    return asksFor(Standard.HasSpace.class)
+        || (asksFor(Standard.Healthy.class)
+            && (mayHave(MalfunctionKind.QUOTA_EXCEEDED) || mayHave(MalfunctionKind.STORE_GROWTH)));
   }
 
   /** The sum of all points. */

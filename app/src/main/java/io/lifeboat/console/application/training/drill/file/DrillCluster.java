@@ -1,7 +1,12 @@
 package io.lifeboat.console.application.training.drill.file;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.CommandSupport;
+import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.Text;
 import java.util.Optional;
 
 /** Creates the configuration of a drill's cluster. */
@@ -15,5 +20,16 @@ public final class DrillCluster {
     return policy == null
         ? Optional.of(config)
         : BuiltInPolicies.find(policy).map(config::withPolicy);
+  }
+
+  /** Why this machine cannot cause a fault of the drill; empty if it can cause all. */
+  public static Optional<Text> unavailableFault(Drill drill, long seed) {
+    CommandSupport engine = CommandSupport.of(drill.initialCluster().engine());
+    return drill.selectMalfunctions(seed).stream()
+        .flatMap(each -> each.steps().stream())
+        .filter(step -> step.expect() == Step.Expectation.OK)
+        .flatMap(step -> step.action().sampleCommand().flatMap(engine::unavailableReason).stream())
+        .findFirst()
+        .map(reason -> Text.of(CommandMsg.NOT_AVAILABLE, Phrases.toText(reason.of())));
   }
 }

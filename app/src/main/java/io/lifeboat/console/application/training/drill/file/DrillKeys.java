@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.file;
 
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.scenario.StepAction;
@@ -12,7 +13,9 @@ public final class DrillKeys {
   /** Whether the load or a job writes the key, so that the trainee has no right value for it. */
   public static boolean belongsToClients(String key, Drill drill) {
     return Fact.KeysDeleted.isLoadKey(key)
-        || (drill.needsTerminal() && key.equals(Fact.KeysDeleted.REPORT_KEY));
+        || (drill.needsTerminal() && key.equals(Fact.KeysDeleted.REPORT_KEY))
+        || (key.startsWith(NemesisCommand.GrowStore.PREFIX)
+            && drill.mayHave(MalfunctionKind.STORE_GROWTH));
   }
 
   public static boolean holdsData(String key, Drill drill) {

@@ -26,6 +26,7 @@ public sealed interface Standard {
         || this instanceof Latency
         || this instanceof ValuesRight
         || this instanceof HasSpace
+        || this instanceof Healthy
         || this instanceof KeyHas;
   }
 
@@ -103,8 +104,10 @@ public sealed interface Standard {
   /**
    * After an action of the trainee, and before another team has mended the fault, clients get their
    * answers without stalls.
+   *
+   * @param mostMs the time within which 99 % must be answered; 0 for any
    */
-  record Mitigate(long heldMs) implements Timed {}
+  record Mitigate(long mostMs, long heldMs) implements Timed {}
 
   /** Every member runs and takes part for some time. */
   record NodesRunning(long heldMs) implements Timed {}
@@ -181,6 +184,9 @@ public sealed interface Standard {
 
   /** The alarm NOSPACE is disarmed, and no file takes more than half its quota, for some time. */
   record HasSpace(long heldMs) implements Timed {}
+
+  /** The cluster of an external engine is as good as at the start, and no member has a fault. */
+  record Healthy(long heldMs) implements Timed {}
 
   /** The service is unavailable for no longer than this in total. */
   record KeepServing(long mostMs) implements Standing {}

@@ -90,7 +90,7 @@ final class StandardReader {
     add(kinds, "read-value", KEY, VALUE, WITHIN);
     add(kinds, "level", LEVELS, WITHIN);
     add(kinds, "queue-short", HELD, WITHIN);
-    add(kinds, "mitigate", HELD, WITHIN);
+    add(kinds, "mitigate", LATENCY.optional(), HELD, WITHIN);
     add(kinds, "restore-service", HELD, WITHIN);
     add(kinds, "nodes-running", HELD, WITHIN);
     add(kinds, "margin", LEAST, HELD, WITHIN);
@@ -104,6 +104,7 @@ final class StandardReader {
     add(kinds, "key-names", OBSERVED_KEY, ANSWER, ONCE, WITHIN);
     add(kinds, "members", NODES, WITHOUT, FROM, NEW_IDS, HELD, WITHIN);
     add(kinds, "has-space", HELD, WITHIN);
+    add(kinds, "healthy", HELD, WITHIN);
     add(kinds, "keep-serving", OUTAGE);
     add(kinds, "keep-data");
     return new Shape.Tagged("standard", FileError.A_STANDARD.of(), DO, kinds);
@@ -130,7 +131,7 @@ final class StandardReader {
       case "read-value" -> new Standard.ReadValue(fields.text(KEY), fields.text(VALUE));
       case "level" -> new Standard.Level(Set.copyOf(fields.words(LEVELS)));
       case "queue-short" -> new Standard.QueueShort(heldMs);
-      case "mitigate" -> new Standard.Mitigate(heldMs);
+      case "mitigate" -> new Standard.Mitigate(fields.wholeNumberOr(LATENCY.optional(), 0), heldMs);
       case "restore-service" -> new Standard.Restore(heldMs);
       case "nodes-running" -> new Standard.NodesRunning(heldMs);
       case "margin" -> new Standard.Margin((int) fields.wholeNumber(LEAST), heldMs);
@@ -152,6 +153,7 @@ final class StandardReader {
               fields.yesOrNo(NEW_IDS),
               heldMs);
       case "has-space" -> new Standard.HasSpace(heldMs);
+      case "healthy" -> new Standard.Healthy(heldMs);
       case "keep-serving" ->
           new Standard.KeepServing(fields.wholeNumberUpTo(OUTAGE, limits.timeMs()));
       case "keep-data" -> new Standard.KeepData();

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill.play;
 
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.MalfunctionKind.Family;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * The kinds from which a trainee chooses: the actual ones, similar ones, and a family that does not
@@ -24,9 +26,38 @@ final class DiagnosisChoices {
       Set.of(
           MalfunctionKind.LEADER_KILLED,
           MalfunctionKind.NODE_STOPPED,
-          MalfunctionKind.QUOTA_EXCEEDED);
+          MalfunctionKind.QUOTA_EXCEEDED,
+          MalfunctionKind.HOST_STARVED,
+          MalfunctionKind.STORE_GROWTH);
+
+  private static final Set<MalfunctionKind> IN_TERMINAL =
+      Set.of(
+          MalfunctionKind.NODE_KILLED,
+          MalfunctionKind.NODE_FROZEN,
+          MalfunctionKind.NODE_ISOLATED,
+          MalfunctionKind.LINK_CUT,
+          MalfunctionKind.LINK_SLOW,
+          MalfunctionKind.BAD_WRITE,
+          MalfunctionKind.FILE_DAMAGE,
+          MalfunctionKind.DISK_WIPED,
+          MalfunctionKind.DISK_SLOW,
+          MalfunctionKind.HOST_STARVED,
+          MalfunctionKind.QUOTA_EXCEEDED,
+          MalfunctionKind.STORE_GROWTH,
+          MalfunctionKind.CERTIFICATE_EXPIRY);
 
   private DiagnosisChoices() {}
+
+  /** With an external engine, the list is that of its runbook. */
+  static List<MalfunctionKind> forDrill(
+      Drill drill, Collection<MalfunctionKind> actual, long seed) {
+    if (drill.needsTerminal()) {
+      return Stream.of(MalfunctionKind.values())
+          .filter(kind -> IN_TERMINAL.contains(kind) || (actual.contains(kind) && !kind.isDeath()))
+          .toList();
+    }
+    return drill.isOnCall() ? all(actual) : of(actual, seed);
+  }
 
   /** For a trainee on call, whose complaint would single out one of a few choices. */
   static List<MalfunctionKind> all(Collection<MalfunctionKind> actual) {

@@ -318,6 +318,7 @@ public final class DrillController {
       showStatus(Text.of(DrillMsg.NOTE_NO_POLICY, String.valueOf(drill.initialCluster().policy())));
     } else {
       ScenarioCompatibility.findProblem(drill.initialCluster().config(seed))
+          .or(() -> DrillCluster.unavailableFault(drill, seed))
           .ifPresentOrElse(this::showStatus, () -> opener.open(drill, seed));
     }
   }

@@ -473,7 +473,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     }
     if (!kinds.equals(choicesFor)) {
       choicesFor = kinds;
-      choices = drill.isOnCall() ? DiagnosisChoices.all(kinds) : DiagnosisChoices.of(kinds, seed);
+      choices = DiagnosisChoices.forDrill(drill, kinds, seed);
     }
     return new DrillStatus(
         drill.id(),

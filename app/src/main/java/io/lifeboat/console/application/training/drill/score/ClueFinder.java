@@ -142,6 +142,8 @@ record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition t
           DISK_FULL,
           DISK_SLOW,
           QUOTA_EXCEEDED,
+          HOST_STARVED,
+          STORE_GROWTH,
           CERTIFICATE_EXPIRY,
           WRONG_CLOCK,
           KEY_REPLACED,

@@ -2,7 +2,9 @@ package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
@@ -63,6 +65,17 @@ record ClusterLeft(
                 each.isChange()
                     && !ActionRater.isExpected(each.command(), progress)
                     && !progress.drill().asksFor(each.command()));
+  }
+
+  /** The faults that still concern the members. A small quota is none once there is room. */
+  List<InjectedFault> remainingFaults() {
+    return state.ledger().active().stream()
+        .filter(fault -> fault.kind() != FaultKind.QUOTA)
+        .filter(
+            fault ->
+                fault.targets().isEmpty()
+                    || fault.targets().stream().anyMatch(state.members()::isMember))
+        .toList();
   }
 
   int wantedMargin() {

@@ -40,6 +40,12 @@ final class DataCheck {
   }
 
   static Finding seenBy(ConsoleState trainee, DrillProgress progress) {
+    // The console compares an external store by itself, which would give a blind case away.
+    if (progress.drill().isOnCall()
+        && progress.drill().needsTerminal()
+        && !new TaskConditions(trainee, progress).isCauseKnown()) {
+      return findLoss(progress).orElseGet(() -> Finding.notChecked(ChecklistMsg.AFTER_DIAGNOSIS));
+    }
     List<NodeId> damaged =
         trainee.members().all().stream().filter(trainee.detection()::isDamaged).sorted().toList();
     List<String> wrong =

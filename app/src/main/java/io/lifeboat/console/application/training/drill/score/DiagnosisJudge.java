@@ -122,7 +122,17 @@ final class DiagnosisJudge {
   private boolean hits(StartedMalfunction malfunction, NodeId node) {
     return malfunction.nodes().isEmpty()
         || malfunction.nodes().contains(node)
-        || isOtherSideOf(malfunction);
+        || isOtherSideOf(malfunction)
+        || namesOneOfItsSlowLinks(malfunction);
+  }
+
+  /** If all links of a node are slow, each of them is a true answer. */
+  private boolean namesOneOfItsSlowLinks(StartedMalfunction malfunction) {
+    return said == MalfunctionKind.LINK_SLOW
+        && malfunction.kind() == said
+        && malfunction.nodes().size() == 1
+        && nodes.size() == 2
+        && nodes.containsAll(malfunction.nodes());
   }
 
   private boolean isOtherSideOf(StartedMalfunction malfunction) {
@@ -156,6 +166,7 @@ final class DiagnosisJudge {
   /** On Links, refused connections look like a cut. */
   private boolean isMistakenForNetwork(StartedMalfunction malfunction) {
     return malfunction.kind().family() == Family.IDENTITY
+        && !seen.run().engine().isExternal()
         && (said == MalfunctionKind.PARTITION
             || said == MalfunctionKind.LINK_CUT
             || said == MalfunctionKind.NODE_ISOLATED)
@@ -169,6 +180,8 @@ final class DiagnosisJudge {
         || switch (said) {
           case NODE_ISOLATED ->
               actual.family() == Family.NETWORK || actual.family() == Family.IDENTITY;
+          case NODE_FROZEN -> actual == MalfunctionKind.HOST_STARVED;
+          case HOST_STARVED -> actual == MalfunctionKind.NODE_FROZEN;
           case LINK_CUT -> actual == MalfunctionKind.NODE_ISOLATED;
           case NODE_KILLED -> actual.family() == Family.DISK && actual.isDamage();
           case LEADER_FLAPPING ->
@@ -185,6 +198,9 @@ final class DiagnosisJudge {
             .filter(node -> fitting.stream().noneMatch(each -> hits(each, node)))
             .toList();
     List<NodeId> doubted = said.isOnLink() || unaffected.isEmpty() ? nodes : unaffected;
+    if (seen.run().engine().isExternal()) {
+      return said.sign(doubted); // its trainee may have no window
+    }
     for (NodeId node : doubted) {
       DrillMsg check =
           seen.node(node)

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
 import java.util.HashMap;
@@ -13,8 +14,8 @@ import java.util.stream.Stream;
  * @param clues by the position of the malfunction; one that showed nothing has none
  * @param firstPeriods for each malfunction, the first count of messages that began after it
  */
-public record Evidence(Map<Integer, Clue> clues, List<Long> firstPeriods) {
-  static final Evidence NONE = new Evidence(Map.of(), List.of());
+public record Evidence(Map<Integer, Clue> clues, List<Long> firstPeriods, SampledOutputs outputs) {
+  static final Evidence NONE = new Evidence(Map.of(), List.of(), SampledOutputs.NONE);
 
   /** A share of lost messages says little until it has been counted for some seconds. */
   private static final long SETTLING_MICROS = 10_000_000;
@@ -27,11 +28,20 @@ public record Evidence(Map<Integer, Clue> clues, List<Long> firstPeriods) {
   }
 
   Evidence next(List<StartedMalfunction> malfunctions, Transition transition) {
+    if (transition.record().fact() instanceof Fact.OutputSampled sample
+        && !malfunctions.isEmpty()) {
+      return new Evidence(
+          clues,
+          firstPeriods,
+          outputs.with(sample, transition.at() - malfunctions.getFirst().atMicros()));
+    }
     Evidence next = this;
     if (firstPeriods.size() < malfunctions.size()) {
       // The count that is running began before the fault.
       long first = transition.traineeBefore().traffic().number() + 2;
-      next = new Evidence(clues, Stream.concat(firstPeriods.stream(), Stream.of(first)).toList());
+      next =
+          new Evidence(
+              clues, Stream.concat(firstPeriods.stream(), Stream.of(first)).toList(), outputs);
     }
     for (int i = 0; i < malfunctions.size(); i++) {
       StartedMalfunction each = malfunctions.get(i);
@@ -42,7 +52,7 @@ public record Evidence(Map<Integer, Clue> clues, List<Long> firstPeriods) {
       if (words != null) {
         Map<Integer, Clue> more = new HashMap<>(next.clues);
         more.put(i, new Clue(transition.at(), words));
-        next = new Evidence(more, next.firstPeriods);
+        next = new Evidence(more, next.firstPeriods, outputs);
       }
     }
     return next;

@@ -52,7 +52,9 @@ public final class InvisibleFaults {
 
   /** The node that must lead for any fault to show. The trainee's own remedy is never undone. */
   public static Optional<NodeId> leaderNeeded(DrillProgress progress) {
+    // A handover in a terminal is not among the actions.
     if (!areAllInvisible(progress)
+        || progress.drill().needsTerminal()
         || progress.response().actions().stream().anyMatch(TraineeAction::isChange)) {
       return Optional.empty();
     }

@@ -30,7 +30,8 @@ public final class ScoreCalculator {
   private static final double AT_ONCE_SECONDS = 0.05;
 
   private static final Set<String> TERMINAL_WORK =
-      Set.of("rebuild", "add-node", "remove-node", "replace-node", "heal-all");
+      Set.of(
+          "rebuild", "add-node", "remove-node", "replace-node", "renew-certificates", "heal-all");
 
   private ScoreCalculator() {}
 

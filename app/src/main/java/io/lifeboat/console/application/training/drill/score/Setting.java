@@ -19,7 +19,6 @@ import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.file.Standard;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -122,8 +121,7 @@ record Setting(Kind kind, String name) {
               .allMatch(
                   flag ->
                       flags(start).contains(flag)
-                          || EngineAdapters.of(now)
-                              .isHarmless(flag, drill.asksFor(Standard.HasSpace.class)));
+                          || EngineAdapters.of(now).isHarmless(flag, drill.isAboutSpace()));
     };
   }
 

@@ -2,17 +2,22 @@ package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Latencies;
+import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.ExternalState;
+import io.lifeboat.console.application.state.InjectedFault;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.StoreUse;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
@@ -45,9 +50,16 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
               TrafficSummary.of(now).filter(TrafficSummary::isCoping).isPresent(),
               DrillMsg.MISSING_QUEUE);
       case Standard.Restore _, Standard.ValuesRight _ -> checkService();
-      case Standard.Mitigate _ ->
+      case Standard.Mitigate asks ->
           checkService()
               .or(() -> ServiceCheck.findObstacle(progress, now).map(Checklist.Finding::detail))
+              .or(() -> asks.mostMs() == 0 ? Optional.empty() : checkLatency(asks.mostMs()))
+              .or(
+                  () ->
+                      requireEach(
+                          external().exceeding(MemberMetric.LEADERLESS).keySet(),
+                          _ -> false,
+                          DrillMsg.MISSING_NODE))
               .or(this::checkAction);
       case Standard.NodesRunning _ -> checkAllRunning();
       case Standard.Margin margin -> checkService().or(() -> checkMargin(margin.least()));
@@ -61,6 +73,7 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
               key.key());
       case Standard.Members members -> checkMembers(members);
       case Standard.HasSpace _ -> checkSpace().or(this::checkService);
+      case Standard.Healthy _ -> checkHealth();
       case Standard.Acknowledge _,
           Standard.Diagnose _,
           Standard.Act _,
@@ -154,6 +167,58 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
         .or(() -> require(!external().isOutOfSpace(), DrillMsg.MISSING_DISARM));
   }
 
+  private Optional<Text> checkHealth() {
+    return checkFaultsOver()
+        .or(this::checkAllRunning)
+        .or(() -> requireEach(now.members().voters(), this::followsLeader, DrillMsg.MISSING_NODE))
+        .or(
+            () ->
+                require(!progress.data().store().hasDifferentHashes(), ChecklistMsg.HASHES_DIFFER))
+        .or(() -> requireOfFaulty(this::remembersItsVotes, DrillMsg.MISSING_ID))
+        .or(this::checkSpace)
+        .or(
+            () ->
+                requireEach(
+                    progress.data().store().sizes().keySet(),
+                    this::fitsFirstQuota,
+                    DrillMsg.MISSING_DEFRAGMENTATION))
+        .or(this::checkService);
+  }
+
+  /** Says what is left to do only if that answers no question of the drill. */
+  private Optional<Text> checkFaultsOver() {
+    return progress.left().remainingFaults().stream()
+        .findFirst()
+        .map(fault -> isCauseKnown() ? describeRemaining(fault) : Text.of(DrillMsg.MISSING_REPAIR))
+        .or(() -> require(progress.data().copies().lacking().isEmpty(), DrillMsg.MISSING_REPAIR));
+  }
+
+  private static Text describeRemaining(InjectedFault fault) {
+    return switch (fault.kind()) {
+      case SLOW_DISK, STARVED_HOST -> Text.of(DrillMsg.MISSING_MACHINE, fault.targets());
+      case CERTIFICATE -> Text.of(DrillMsg.MISSING_CERTIFICATE, fault.targets());
+      case GROWTH -> Text.of(DrillMsg.MISSING_STOP, NemesisCommand.GrowStore.STOP_KEY);
+      default -> Text.of(DrillMsg.MISSING_REPAIR);
+    };
+  }
+
+  /** A wiped member may return only under a new ID, or in a new cluster. */
+  private boolean remembersItsVotes(NodeId node) {
+    return progress.malfunctions().stream()
+            .noneMatch(
+                each -> each.kind() == MalfunctionKind.DISK_WIPED && each.nodes().contains(node))
+        || !now.members().isMember(node)
+        || progress.data().store().hasNewId(node, now)
+        || progress.data().store().restartedMicros() != null;
+  }
+
+  /** A start without flags raises the quota, and that frees nothing. */
+  private boolean fitsFirstQuota(NodeId node) {
+    StoreUse first = progress.left().start().quota().databases().get(node);
+    Fact.StoreMeasured size = progress.data().store().sizes().get(node);
+    return first == null || size == null || 2 * size.bytes() <= first.quotaBytes();
+  }
+
   // Members
 
   private Optional<Text> checkAllRunning() {
@@ -237,7 +302,7 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
         .map(named -> isCauseKnown() ? named : Text.of(missing, Text.of(DrillMsg.MISSING_UNNAMED)));
   }
 
-  private boolean isCauseKnown() {
+  boolean isCauseKnown() {
     return progress.tasks().stream()
         .filter(task -> task.task().standard().asksForCause())
         .allMatch(task -> TaskEvaluator.isAnswered(task, progress));

@@ -37,6 +37,9 @@ final class TaskEvaluator {
     if (task.stage().isOver() || !(task.task().standard() instanceof Standard.Timed standard)) {
       return task;
     }
+    if (standard instanceof Standard.Healthy && hasOutgrownQuota(progress, transition.after())) {
+      return task.markMissed(transition.at());
+    }
     // A trainee may restore the cluster before a task asks for it.
     TaskState now = task.withHeldSince(heldSince(task, standard, progress, transition));
     if (task.stage() == Stage.WAITING) {
@@ -211,6 +214,7 @@ final class TaskEvaluator {
               && (task.heldSinceMicros() != null || !OtherTeam.hasMendedAll(progress));
       case Standard.NothingBroken _ ->
           now.ledger().active().isEmpty() && progress.data().copies().lacking().isEmpty();
+
       case Standard.ValuesRight _ -> progress.data().values().wrongKeys().isEmpty();
       case Standard.KeyNames asks -> namesNode(asks, now, progress);
       case Standard.ReplicasAgree _ ->
@@ -221,6 +225,12 @@ final class TaskEvaluator {
           false;
       default -> true;
     };
+  }
+
+  private static boolean hasOutgrownQuota(DrillProgress progress, ConsoleState now) {
+    return external(now).isOutOfSpace()
+        && progress.malfunctions().stream()
+            .anyMatch(each -> each.kind() == MalfunctionKind.STORE_GROWTH);
   }
 
   private static ExternalState external(ConsoleState now) {

@@ -132,6 +132,7 @@ public record TraineeFilter(
       case Fact.NodeAnswering f -> f;
       case Fact.LinkCut _, Fact.LinkHealed _, Fact.LinkDisturbed _ -> null;
       case Fact.MessagesInFlight _, Fact.MessageActedOn _ -> null;
+      case Fact.OutputSampled _ -> null;
       case Fact.FaultChanged f -> ownFaults.contains(f.id()) ? f : null;
       case Fact.CommandRequested f when f.command() instanceof BeginDrill start ->
           Concealment.announce(start)
@@ -216,6 +217,7 @@ public record TraineeFilter(
           Fact.KeysDeleted _,
           Fact.KeysOverwritten _,
           Fact.StoreMeasured _,
+          Fact.MetricsScraped _,
           Fact.ValuesSampled _,
           Fact.SwitchChanged _,
           Fact.DegradeSwitchChanged _,

@@ -175,8 +175,12 @@ public final class EtcdPanel extends ScrollPane {
         actions.item("etcd-stop", new OperatorCommand.StopNode(node)),
         actions.item(
             "etcd-reads", new SwitchCommand.SetSwitch(SwitchName.QUORUM_READS, !readsNeedQuorum)),
+        actions.fault(CommandKind.SLOW_DISK, node),
+        actions.fault(CommandKind.STARVE_HOST, node),
+        actions.fault(CommandKind.GROW_STORE, node),
         actions.fault(CommandKind.SMALL_QUOTA, node),
         actions.fault(CommandKind.CORRUPT_STORE, node),
+        actions.fault(CommandKind.TEAR_STORE, node),
         actions.fault(CommandKind.WIPE_DISK, node),
         actions.fault(CommandKind.REFUSE_CONNECTIONS, node));
   }

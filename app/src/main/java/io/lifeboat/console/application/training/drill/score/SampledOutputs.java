@@ -1,0 +1,76 @@
+package io.lifeboat.console.application.training.drill.score;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.TroubleSign;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What commands in a terminal printed since the first malfunction: one sample for each member and
+ * sign.
+ */
+public record SampledOutputs(List<Fact.OutputSampled> samples) {
+  static final SampledOutputs NONE = new SampledOutputs(List.of());
+
+  /** These grow clearer with time. Of the others, later ones may show the trainee's own work. */
+  private static final Set<TroubleSign> COUNTERS =
+      Set.of(TroubleSign.FSYNC_TIMES, TroubleSign.ROUND_TRIPS);
+
+  private static final long COUNTED_MICROS = 20_000_000;
+
+  public SampledOutputs {
+    samples = List.copyOf(samples);
+  }
+
+  SampledOutputs with(Fact.OutputSampled sample, long sinceMalfunctionMicros) {
+    List<Fact.OutputSampled> next = new ArrayList<>(samples);
+    boolean isKnown =
+        next.removeIf(each -> each.node().equals(sample.node()) && each.sign() == sample.sign());
+    next.add(sample);
+    return !isKnown || (COUNTERS.contains(sample.sign()) && sinceMalfunctionMicros < COUNTED_MICROS)
+        ? new SampledOutputs(next)
+        : this;
+  }
+
+  /** The commands that show this malfunction, each after a prompt and with its output. */
+  public List<String> transcriptOf(StartedMalfunction malfunction) {
+    return signsOf(malfunction.kind()).stream()
+        .flatMap(sign -> choose(sign, malfunction))
+        .flatMap(each -> Stream.concat(Stream.of("$ " + each.command()), each.lines().stream()))
+        .toList();
+  }
+
+  /** One faulty member is enough, unless the sign is a difference between members. */
+  private Stream<Fact.OutputSampled> choose(TroubleSign sign, StartedMalfunction malfunction) {
+    Stream<Fact.OutputSampled> all =
+        samples.stream()
+            .filter(each -> each.sign() == sign)
+            .sorted(Comparator.comparing(Fact.OutputSampled::node));
+    return sign == TroubleSign.WRONG_VALUE || sign == TroubleSign.ROUND_TRIPS
+        ? all
+        : all.filter(
+                each -> malfunction.nodes().isEmpty() || malfunction.nodes().contains(each.node()))
+            .limit(1);
+  }
+
+  private static List<TroubleSign> signsOf(MalfunctionKind kind) {
+    return switch (kind) {
+      case DISK_SLOW -> List.of(TroubleSign.FSYNC_TIMES);
+      case HOST_STARVED -> List.of(TroubleSign.STOPPED_PROCESS, TroubleSign.FSYNC_TIMES);
+      case NODE_FROZEN -> List.of(TroubleSign.STOPPED_PROCESS);
+      case LINK_SLOW -> List.of(TroubleSign.ROUND_TRIPS, TroubleSign.FSYNC_TIMES);
+      case LINK_CUT -> List.of(TroubleSign.NO_LEADER, TroubleSign.LOST_PEER);
+      case CERTIFICATE_EXPIRY ->
+          List.of(TroubleSign.REJECTED_CONNECTION, TroubleSign.EXPIRED_CERTIFICATE);
+      case STORE_GROWTH, QUOTA_EXCEEDED ->
+          List.of(TroubleSign.STORE_SIZE, TroubleSign.BUSIEST_KEYS);
+      case FILE_DAMAGE -> List.of(TroubleSign.EXIT_REASON, TroubleSign.WRONG_VALUE);
+      case DISK_WIPED -> List.of(TroubleSign.EXIT_REASON, TroubleSign.NO_FILES);
+      default -> List.of();
+    };
+  }
+}
