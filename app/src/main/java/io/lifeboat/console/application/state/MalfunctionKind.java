@@ -88,6 +88,14 @@ public enum MalfunctionKind {
     return family == Family.NETWORK && this != PARTITION;
   }
 
+  /** The other kinds would only repeat another choice, or do not exist on most engines. */
+  public boolean isUsualChoice() {
+    return switch (this) {
+      case LEADER_KILLED, NODE_STOPPED, QUOTA_EXCEEDED, HOST_STARVED, STORE_GROWTH -> false;
+      default -> true;
+    };
+  }
+
   public boolean isDeath() {
     return this == LEADER_KILLED || this == NODE_KILLED;
   }

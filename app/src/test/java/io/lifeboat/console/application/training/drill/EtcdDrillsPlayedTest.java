@@ -58,6 +58,15 @@ class EtcdDrillsPlayedTest {
               """,
               "drill/corrupt became"),
           new Script(
+              "etcd-corrupt-member",
+              """
+              name_corrupt
+              retry on $good member remove $(id_of $bad)
+              retry on $good member add n4 --peer-urls=$N4_PEER
+              lifeboat member start n4
+              """,
+              "n4 was added with the ID"),
+          new Script(
               "etcd-nospace",
               """
               free_space

@@ -14,7 +14,6 @@ import io.lifeboat.console.application.training.drill.score.Evidence;
 import io.lifeboat.console.application.training.drill.score.ObservedStore;
 import io.lifeboat.console.application.training.drill.score.OtherTeam;
 import io.lifeboat.console.application.training.drill.score.StartedMalfunction;
-import io.lifeboat.console.application.training.drill.score.TraineeAction;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +53,10 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
     List<ObservedStore.Change> observed = progress.data().store().changes();
     Optional<Text> lastStep =
         progress.response().actions().reversed().stream()
-            .filter(each -> each.isChange() && each.worth() != TraineeAction.Rating.UNNECESSARY)
+            .filter(
+                each ->
+                    each.isChange()
+                        && (observed.isEmpty() || each.atMicros() >= observed.getLast().atMicros()))
             .findFirst()
             .map(
                 each ->

@@ -21,15 +21,6 @@ final class DiagnosisChoices {
   private static final int USUAL_SIZE = 6;
   private static final int MIN_WRONG = 3;
 
-  /** These would only repeat another choice, or do not exist on most engines. */
-  private static final Set<MalfunctionKind> NEVER_ADDED =
-      Set.of(
-          MalfunctionKind.LEADER_KILLED,
-          MalfunctionKind.NODE_STOPPED,
-          MalfunctionKind.QUOTA_EXCEEDED,
-          MalfunctionKind.HOST_STARVED,
-          MalfunctionKind.STORE_GROWTH);
-
   private static final Set<MalfunctionKind> IN_TERMINAL =
       Set.of(
           MalfunctionKind.NODE_KILLED,
@@ -75,7 +66,7 @@ final class DiagnosisChoices {
     actual.forEach(kind -> chosen.add(kind.isDeath() ? MalfunctionKind.NODE_KILLED : kind));
     int size = Math.max(leastSize, chosen.size() + MIN_WRONG);
     List<MalfunctionKind> rest = new ArrayList<>(List.of(MalfunctionKind.values()));
-    rest.removeIf(kind -> chosen.contains(kind) || NEVER_ADDED.contains(kind));
+    rest.removeIf(kind -> chosen.contains(kind) || !kind.isUsualChoice());
     Collections.shuffle(rest, new SplittableRandom(seed));
     Comparator<MalfunctionKind> emptiestFamily =
         Comparator.comparingLong(kind -> count(chosen, kind.family()));

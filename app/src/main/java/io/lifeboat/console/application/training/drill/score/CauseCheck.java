@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.training.drill.file.Malfunction;
 import io.lifeboat.console.application.training.drill.file.Standard;
@@ -22,7 +23,8 @@ final class CauseCheck {
 
   private static Finding of(DrillProgress progress, Predicate<TaskState> isAsked) {
     long misses = progress.response().diagnoses().stream().filter(Diagnosis::isMiss).count();
-    if (misses > MISSES_ALLOWED * countKinds(progress)) {
+    if (misses > MISSES_ALLOWED * countKinds(progress)
+        || progress.malfunctions().stream().anyMatch(each -> isLastOfFamily(each, progress))) {
       return Finding.failed(ChecklistMsg.GUESSED, misses);
     }
     List<TaskState> unanswered =
@@ -40,6 +42,29 @@ final class CauseCheck {
     }
     return Finding.open(
         hasRightAnswer(progress) ? ChecklistMsg.PARTLY_NAMED : ChecklistMsg.NOT_NAMED);
+  }
+
+  /**
+   * Whether all similar kinds were tried at its place before it was named, so that nothing was told
+   * apart.
+   */
+  private static boolean isLastOfFamily(StartedMalfunction malfunction, DrillProgress progress) {
+    Long named = malfunction.diagnosedMicros();
+    List<String> tried =
+        progress.response().diagnoses().stream()
+            .filter(each -> each.isMiss() && malfunction.nodes().containsAll(each.nodes()))
+            .filter(each -> named == null || each.atMicros() <= named)
+            .map(Diagnosis::malfunction)
+            .toList();
+    MalfunctionKind actual =
+        malfunction.kind().isDeath() ? MalfunctionKind.NODE_KILLED : malfunction.kind();
+    List<String> others =
+        Stream.of(MalfunctionKind.values())
+            .filter(
+                kind -> kind != actual && kind.family() == actual.family() && kind.isUsualChoice())
+            .map(MalfunctionKind::word)
+            .toList();
+    return others.size() >= MISSES_ALLOWED && tried.containsAll(others);
   }
 
   /** A question that is still to come would announce another fault. */

@@ -87,7 +87,7 @@ final class DataCheck {
     }
     return progress.data().values().isRolledBackNeedlessly()
         ? Optional.of(Finding.open(ChecklistMsg.ROLLED_BACK))
-        : Optional.empty();
+        : Gambles.find(progress);
   }
 
   /**

@@ -174,6 +174,7 @@ public record ObservedStore(
           List.of(Text.of(f.raised() ? DrillMsg.OBSERVED_RAISED : DrillMsg.OBSERVED_DISARMED));
       case Fact.ValuesSampled f ->
           findRewritten(f).stream().map(key -> Text.of(DrillMsg.OBSERVED_REWRITTEN, key)).toList();
+      case Fact.LeaderElected f -> List.of(Text.of(DrillMsg.OBSERVED_LEADER, f.node()));
       case Fact.StoreDiscarded f -> List.of(Text.of(DrillMsg.OBSERVED_DISCARDED, f.node()));
       case Fact.StoreMeasured f -> describeSize(f);
       case Fact.KeysDeleted f -> List.of(Text.of(DrillMsg.OBSERVED_DELETED, f.keys()));

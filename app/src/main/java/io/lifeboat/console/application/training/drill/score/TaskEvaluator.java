@@ -88,7 +88,10 @@ final class TaskEvaluator {
     return switch (standing) {
       case Standard.KeepServing(long most) ->
           progress.unservedMicros(at) - progress.excusedMicros(at) > most * MICROS_PER_MS;
-      case Standard.KeepData() -> progress.data().riskMicros() != null;
+      // Until the end, a later restore can bring the writes back.
+      case Standard.KeepData() ->
+          progress.data().riskMicros() != null
+              || (progress.end() != null && progress.data().values().isRolledBackNeedlessly());
     };
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.FailReason;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
@@ -30,6 +31,7 @@ import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.Degradations;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -377,5 +379,50 @@ class ChecklistTest {
     assertThat(
             actual(run.starts(3).tell(new Fact.ReplicasAgree(9, "aaaa", ALL)), Kind.DATA).state())
         .isEqualTo(State.MET);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NODE_ISOLATED, FAILED", "DISK_FULL, MET"})
+  void tryingAllSimilarKindsIsGuessing(MalfunctionKind second, State expected) {
+    DrillRun run =
+        DrillRun.begun()
+            .leaderDies()
+            .cue("diagnose")
+            .diagnosis(MalfunctionKind.NODE_FROZEN, 1)
+            .diagnosis(second, 1)
+            .diagnosis(NODE_KILLED, 1);
+
+    assertThat(actual(run, Kind.CAUSE).state()).isEqualTo(expected);
+  }
+
+  @Test
+  void wipingSeveralIntactCopiesFails() {
+    DrillRun run = DrillRun.begun().trainee(new OperatorCommand.RebuildNode(NodeId.of(2)));
+    assertThat(actual(run, Kind.DATA).state()).isEqualTo(State.MET);
+
+    run.trainee(new OperatorCommand.RebuildNode(NodeId.of(3)));
+    assertThat(actual(run, Kind.DATA).state()).isEqualTo(State.FAILED);
+  }
+
+  @Test
+  void leadershipForDiagnosedDamageFails() {
+    NodeId node = ALL.getLast();
+    DrillRun run =
+        DrillRun.begun()
+            .script(new LogbookCommand.BeginMalfunction("silent-change", List.of(node)))
+            .tell(
+                new Fact.ReplicasDiffer(
+                    8,
+                    List.of(
+                        new DigestGroup("a", ALL.subList(0, 2)),
+                        new DigestGroup("b", List.of(node))),
+                    List.of(node)))
+            .trainee(new OperatorCommand.TransferLeadership(node))
+            .calm(1)
+            .diagnosis(MalfunctionKind.SILENT_CHANGE, node.number());
+    assertThat(actual(run, Kind.DATA).state()).isNotEqualTo(State.FAILED);
+
+    run.trainee(new OperatorCommand.TransferLeadership(node));
+    assertThat(actual(run, Kind.DATA).state()).isEqualTo(State.FAILED);
   }
 }
