@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.training.drill.file.CommandNames;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.util.List;
 import java.util.Optional;
 
