@@ -31,7 +31,7 @@ jobs:
         with: { distribution: temurin, java-version: "${{ matrix.java }}", cache: maven }
       # Without etcd, the tests of that engine are skipped.
       - if: runner.os == 'Linux'
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 shellcheck busybox etcd-server etcd-client prometheus
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 shellcheck busybox etcd-server etcd-client prometheus strace
       - run: ${{ matrix.command }}
       - run: ${{ matrix.command }} --rest
 
@@ -43,7 +43,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 shellcheck busybox etcd-server etcd-client prometheus
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 shellcheck busybox etcd-server etcd-client prometheus strace
       - run: ./lifeboat test --all
 
   package:

@@ -33,7 +33,8 @@ class AccessRoleTest {
                         split-vote flap-leader load-burst overload slow-client hot-key damage-files
                         change-state apply-wrongly revert heal-all rearm begin-drill
                         kill-new-member
-                        begin-malfunction give-cue housekeeping hold wipe-disk slow-disk'
+                        begin-malfunction give-cue housekeeping hold wipe-disk slow-disk
+                        starve-host tear-store grow-store'
           """)
   void everyCommandRequiresItsListedRole(AccessRole role, String commands) {
     assertThat(

@@ -28,6 +28,7 @@ import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageAction;
@@ -42,11 +43,13 @@ import io.lifeboat.cluster.model.SlotRow;
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.TermRun;
+import io.lifeboat.cluster.model.TroubleSign;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** One fact of every kind, one command of every kind, one outcome of every kind. */
 public final class SampleFacts {
@@ -211,6 +214,14 @@ public final class SampleFacts {
     facts.add(new Fact.KeyChanged("price", null, true));
     facts.add(new Fact.QuotaUsed(1_048_576, 71_303_168));
     facts.add(new Fact.StoreDiscarded(N2));
+    facts.add(new Fact.MetricsScraped(Map.of(N2, Map.of(MemberMetric.FSYNC_SECONDS, 0.509))));
+    facts.add(
+        new Fact.OutputSampled(N2, TroubleSign.STOPPED_PROCESS, "ps -o stat= -p 7", List.of("Tl")));
+    Stream.of(
+            new NemesisCommand.StarveHost(N2, 300, 0),
+            new NemesisCommand.TearStore(N2),
+            new NemesisCommand.GrowStore(1, 8_000, 0))
+        .forEach(fault -> facts.add(new Fact.CommandRequested(new CommandId("c94"), fault)));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

@@ -105,6 +105,8 @@ class PendingCommandsTest {
           NemesisCommand.RejoinNode _,
           NemesisCommand.DamageFiles _,
           NemesisCommand.SlowDisk _,
+          NemesisCommand.StarveHost _,
+          NemesisCommand.TearStore _,
           NemesisCommand.WipeDisk _,
           NemesisCommand.ApplyWrongly _,
           LogbookCommand _ ->

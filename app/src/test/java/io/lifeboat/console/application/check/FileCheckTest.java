@@ -89,7 +89,6 @@ class FileCheckTest {
           SCENARIO | 'name': 'linearizable' | 'name': 'reads-answered-without-leader', 'atLeastPercent': 9 | warning: check
           SCENARIO | 'do': 'kill' | 'do': 'replace-key' | step "replace-key" cannot run: certificates
           SCENARIO | {'do': 'kill' | {'do': 'heal-all'}, {'do': 'kill' | step "kill" cannot run: "heal-all" locks
-          SCENARIO | 'tolerance': 'low' | 'tolerance': 'high', 'engine': 'etcd' | Lifeboat does not set up TLS
           DRILL | 'do': 'kill' | 'do': 'exhaust-memory' | warning: step "exhaust-memory" needs a process
           DRILL | 'kind': 'node-killed' | 'kind': 'partition' | warning: the right diagnosis is to be "partition"
           DRILL | 'follower'} | 'follower'}, {'do': 'revert', 'step': 1} | warning: "revert" does nothing

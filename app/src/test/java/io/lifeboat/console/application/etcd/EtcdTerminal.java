@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -38,6 +39,10 @@ public final class EtcdTerminal implements AutoCloseable {
   public record Result(int code, String output) {}
 
   EtcdTerminal(Path home, int size) throws IOException {
+    this(home, size, ToleranceLevel.LOW);
+  }
+
+  EtcdTerminal(Path home, int size, ToleranceLevel level) throws IOException {
     Optional<Phrase> missing = CommandSupport.of(EngineKind.ETCD).unavailableReason();
     assumeTrue(missing.isEmpty(), missing::toString);
     this.home = home;
@@ -46,6 +51,7 @@ public final class EtcdTerminal implements AutoCloseable {
             ClusterConfig.defaults(52)
                 .withEngine(EngineKind.ETCD)
                 .withSize(size)
+                .withTolerance(level)
                 .withTimeouts(1_000, 100));
     store = ConsoleStore.of(cluster);
     socket =

@@ -88,7 +88,7 @@ class CheckCommandTest {
             "other.json is not recognised",
             "bad.lua:",
             "policy.txt",
-            "cannot-start.drill.json:9:62: step \"slow-disk\" cannot run",
+            "cannot-start.drill.json:9:62: step \"fill-disk\" cannot run",
             "good.json: scenario");
   }
 

@@ -107,9 +107,9 @@ class RehearseCommandTest extends ConsoleCommandTest {
   @Test
   void checkReportsAStepThatTheEngineNeverOffers() throws IOException {
     String text =
-        DRILL.replace("\"kill\"", "\"slow-disk\"").replace("\"nodes\": 3", "\"engine\": \"etcd\"");
+        DRILL.replace("\"kill\"", "\"fill-disk\"").replace("\"nodes\": 3", "\"engine\": \"etcd\"");
 
     assertThat(execute("drill", "check", write(text), "--lang", "zh")).isEqualTo(ExitCode.USAGE);
-    assertThat(err.toString()).contains("mine.drill.json:4:14: 步骤 \"slow-disk\" 无法运行");
+    assertThat(err.toString()).contains("mine.drill.json:4:14: 步骤 \"fill-disk\" 无法运行");
   }
 }

@@ -261,6 +261,9 @@ final class OracleInspection {
   }
 
   private Oracle.Verdict judgeData(List<NodeId> voters, List<NodeId> working, long end) {
+    if (witness.hasSeenGamble()) {
+      return Oracle.Verdict.of(false, "the data was staked without need");
+    }
     for (NodeId node : voters) {
       if (!working.contains(node) && witness.hasSpoiledFiles(node)) {
         return Oracle.Verdict.of(false, node + " is down with damaged files");

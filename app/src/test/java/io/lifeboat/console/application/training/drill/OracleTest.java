@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.ClientAction;
@@ -323,5 +324,19 @@ class OracleTest {
 
   private static RequestCounts served(int percent) {
     return new RequestCounts(100, percent, 0, 100 - percent, 0, 0, 0);
+  }
+
+  @Test
+  void secondWipeOfHealthyNodeIsGamble() {
+    OracleWitness witness = new OracleWitness();
+    for (int node = 1; node <= 2; node++) {
+      assertThat(witness.hasSeenGamble()).isFalse();
+      CommandId id = new CommandId("c" + node);
+      Stream.<Fact>of(
+              new Fact.CommandRequested(id, new OperatorCommand.RebuildNode(NodeId.of(node))),
+              new Fact.CommandCompleted(id, Outcome.Ok.PLAIN))
+          .forEach(fact -> witness.onFact(new FactRecord(1, 1, FactRecord.CONDUCTOR, null, fact)));
+    }
+    assertThat(witness.hasSeenGamble()).isTrue();
   }
 }

@@ -2,9 +2,11 @@ package io.lifeboat.console.application.training.drill;
 
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -17,9 +19,11 @@ import io.lifeboat.cluster.model.RepairPhase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,6 +39,10 @@ final class OracleWitness implements FactListener {
   /** The key that was made wrong on a node. Writing it again does not take it off this list. */
   private final Map<NodeId, String> wrongKeys = new HashMap<>();
 
+  private final Set<NodeId> ended = new HashSet<>();
+  private final Map<CommandId, NodeId> wipes = new HashMap<>();
+  private final Set<NodeId> named = new HashSet<>();
+  private final List<CommandId> promotions = new ArrayList<>();
   private List<NodeId> voters = List.of();
   private long configurationIndex;
   private NodeId configuredBy = NodeId.CLIENT;
@@ -61,10 +69,16 @@ final class OracleWitness implements FactListener {
         spoiled.clear();
         wrongKeys.clear();
       }
-      case Fact.CommandRequested f -> noteDamage(f.command());
+      case Fact.CommandRequested f -> {
+        noteDamage(f.command());
+        noteGamble(f);
+      }
       case Fact.NodeStarting f when !hasSpoiledFiles(f.node()) -> noteRepair(f.node());
       case Fact.NodeRemoved f -> noteRepair(f.node());
       case Fact.RepairChanged f when f.phase() == RepairPhase.COMPLETED -> noteRepair(f.node());
+      case Fact.NodeKilled f -> ended.add(f.node());
+      case Fact.NodeStopped f -> ended.add(f.node());
+      case Fact.NodeStarted f -> ended.remove(f.node());
       case Fact.StateReceived f -> wrongKeys.remove(f.node());
       case Fact.StoreDiscarded f -> wrongKeys.remove(f.node());
       case Fact.BackupRestored _ -> wrongKeys.clear();
@@ -87,6 +101,38 @@ final class OracleWitness implements FactListener {
       case NemesisCommand.ApplyWrongly c -> noteWrongKey(c.node(), c.key(), false);
       default -> {}
     }
+  }
+
+  private void noteGamble(Fact.CommandRequested request) {
+    if (request.command() instanceof LogbookCommand.Diagnose answer
+        && malfunction()
+            .filter(each -> each.malfunction().equals(answer.malfunction()))
+            .isPresent()) {
+      named.addAll(answer.nodes());
+    }
+    if (request.command() instanceof OperatorCommand.TransferLeadership(NodeId node)
+        && isSpoiled(node)
+        && named.contains(node)) {
+      promotions.add(request.id());
+    }
+    if (request.command() instanceof OperatorCommand.RebuildNode(NodeId node)
+        && malfunction().filter(each -> each.nodes().contains(node)).isEmpty()
+        && !ended.contains(node)) {
+      wipes.put(request.id(), node);
+    }
+  }
+
+  /**
+   * Whether the trainee gave the lead to damage that they had named, or wiped two healthy nodes.
+   */
+  synchronized boolean hasSeenGamble() {
+    List<CommandId> tried =
+        all(Fact.CommandCompleted.class).stream()
+            .filter(each -> !(each.outcome() instanceof Outcome.Fail))
+            .map(Fact.CommandCompleted::id)
+            .toList();
+    return promotions.stream().anyMatch(tried::contains)
+        || tried.stream().filter(wipes::containsKey).map(wipes::get).distinct().count() > 1;
   }
 
   private void noteWrongKey(NodeId node, String key, boolean isInFiles) {

@@ -35,6 +35,7 @@ import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import io.lifeboat.console.application.training.drill.score.Diagnosis.Verdict;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.score.TraineeAction;
 import io.lifeboat.console.application.training.drill.score.TraineeAction.Rating;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
@@ -400,5 +401,17 @@ class FairScoreTest {
 
     assertThat(ENGLISH.format(Debrief.of(run.fold(), run.course()).account().getFirst()))
         .endsWith("10 of 10.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"fresh, 20, true", "night, 10, false"})
+  void needlessRollbackDoesNotCountAsKeepingData(String name, long index, boolean isKept) {
+    DrillRun run =
+        migrated().tell(new Fact.BackupRestored(backup(name, index), 40)).end(DrillEnd.FINISHED);
+
+    assertThat(run.course().tasks())
+        .filteredOn(task -> task.task().standard() instanceof Standard.KeepData)
+        .extracting(TaskState::isCompleted)
+        .containsExactly(isKept);
   }
 }
