@@ -1,5 +1,6 @@
 package io.lifeboat.console;
 
+import io.lifeboat.console.bootstrap.HeadlessDrill;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.degradation.script.PythonRuntime;
@@ -126,6 +127,9 @@ public final class Launcher {
           new HeadlessConsole(serve.http(), serve.news(), serve.problems())
               .run(new EmbeddedCluster(clusterConfig(options)), recordings, directories.data());
       return ran ? ExitCode.INTERRUPTED : ExitCode.NOT_STARTED;
+    }
+    if (options.start() instanceof ConsoleOptions.InShell shell) {
+      return new HeadlessDrill(startupOptions(options), recordings, directories.data(), shell.problems()).run(shell.player()).orElse(ExitCode.NOT_STARTED);
     }
     ConsoleApplication console = createConsole(options, directories.preferences(), recordings);
     if (options.start() instanceof JoinClass join) {

@@ -69,7 +69,7 @@ public final class ConsoleApplication {
 
   private static final String POLICIES = "policies.json";
 
-  private static final String OWN_DRILLS = "drills";
+  static final String OWN_DRILLS = "drills";
   private static final String CONDITIONS = "initial-conditions";
   private static final String TRAINEE_POLICIES = "policies-trainee.json";
 

@@ -30,8 +30,9 @@ public record HeadlessConsole(HttpGateway http, Consumer<Text> news, Consumer<Te
    */
   public boolean run(Cluster cluster, @Nullable Recordings recordings, Path data) {
     Session session = Session.of(cluster, recordings);
+    FailureReporter failures = new FailureReporter(problems);
     try (session) {
-      watchRecording(session);
+      failures.watchRecording(session);
       session.serveHttp(http);
       session.serveTerminal(data);
       cluster.start().toCompletableFuture().get();
@@ -44,23 +45,10 @@ public record HeadlessConsole(HttpGateway http, Consumer<Text> news, Consumer<Te
               ? Text.of(HttpMsg.STOPPED)
               : Text.of(HttpMsg.STOPPED_RECORDED, file.toString()));
     } catch (ExecutionException e) {
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      report(Failure.of(cause), Phrases.toText(Phrase.of(cause)));
-      session.recording().discard();
+      failures.reportStart(session, e);
       return false;
     }
     return true;
-  }
-
-  private void watchRecording(Session session) {
-    Text problem = session.recording().problem();
-    if (problem != null) {
-      report(Failure.RECORDING, problem);
-    }
-    session
-        .recording()
-        .addListeners(
-            session.store()::show, reason -> report(Failure.RECORDING_STOPPED, reason), problems);
   }
 
   private void announce() {
@@ -75,7 +63,4 @@ public record HeadlessConsole(HttpGateway http, Consumer<Text> news, Consumer<Te
     news.accept(Text.of(HttpMsg.RUNNING));
   }
 
-  private void report(Failure failure, Object reason) {
-    problems.accept(Text.of(HttpMsg.FAILURE, failure.code(), Text.of(failure.headline()), reason));
-  }
 }

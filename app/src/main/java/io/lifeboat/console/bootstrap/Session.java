@@ -1,5 +1,6 @@
 package io.lifeboat.console.bootstrap;
 
+import io.lifeboat.console.application.training.drill.task.TaskService;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.client.ClientPort;
@@ -44,6 +45,7 @@ final class Session implements AutoCloseable {
   private final ConsoleStore store;
   private final ConsoleStore operatorStore;
   private final @Nullable TerminalService terminalService;
+  private final @Nullable TaskService tasks;
   private @Nullable Demo demo;
   private @Nullable WindowSelection selection;
   private @Nullable ExerciseSocket socket;
@@ -88,6 +90,10 @@ final class Session implements AutoCloseable {
         cluster instanceof JoinedExercise
             ? null
             : new TerminalService(operated, operatorStore, this::terminalRestriction);
+    this.tasks = drill == null ? null : new TaskService(drill, operated, operatorStore::latest);
+    if (terminalService != null && tasks != null) {
+      terminalService.setTaskHandler(tasks::answer);
+    }
   }
 
   /** Creates an unstarted cluster for free use. */
@@ -262,6 +268,14 @@ final class Session implements AutoCloseable {
     return demo == null
         ? TerminalService.Restriction.NONE
         : TerminalService.Restriction.DEMONSTRATION;
+  }
+
+  @Nullable TaskService tasks() {
+    return tasks;
+  }
+
+  boolean servesTerminal() {
+    return terminal != null;
   }
 
   @Nullable Demo demo() {

@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli;
 
+import io.lifeboat.console.cli.live.TaskCommand;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.audit.AuditCommands;
 import io.lifeboat.console.cli.bench.BenchCommands;
@@ -68,6 +69,7 @@ final class Subcommands {
               CliMsg.GROUP_LIVE,
               List.of(
                   new Entry("status", CliMsg.SUMMARY_STATUS, LiveCommands.Status::new),
+                  new Entry("task", CliMsg.SUMMARY_TASK, TaskCommand::new),
                   new Entry("put", CliMsg.SUMMARY_PUT, LiveCommands.Put::new),
                   new Entry("get", CliMsg.SUMMARY_GET, LiveCommands.Get::new),
                   new Entry("do", CliMsg.SUMMARY_DO, LiveCommands.Do::new))),

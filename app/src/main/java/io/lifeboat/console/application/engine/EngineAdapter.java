@@ -34,6 +34,10 @@ public interface EngineAdapter {
     return false;
   }
 
+  default ShellEnvironment shellEnvironment(ConsoleState state) {
+    return ShellEnvironment.EMBEDDED;
+  }
+
   /** The lines for a POSIX shell that do the same as the command. */
   default List<String> terminalLines(Command command, ConsoleState state) {
     return List.of();

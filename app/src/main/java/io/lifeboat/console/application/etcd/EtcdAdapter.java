@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.etcd;
 
+import io.lifeboat.console.application.engine.ShellEnvironment;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.engine.EngineAdapter;
@@ -45,6 +46,11 @@ public final class EtcdAdapter implements EngineAdapter {
   @Override
   public boolean isHarmless(String flag, boolean mayResize) {
     return HARMLESS.matcher(flag).matches() || (mayResize && RESIZING.matcher(flag).matches());
+  }
+
+  @Override
+  public ShellEnvironment shellEnvironment(ConsoleState state) {
+    return EtcdEnvironment.of(state).orElseThrow().forShell();
   }
 
   @Override

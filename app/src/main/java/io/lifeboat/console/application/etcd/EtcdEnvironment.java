@@ -1,5 +1,13 @@
 package io.lifeboat.console.application.etcd;
 
+import io.lifeboat.console.application.engine.ShellEnvironment;
+import io.lifeboat.console.application.text.Text;
+import java.util.LinkedHashMap;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.console.application.text.EtcdMsg;
+import java.util.stream.Stream;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
@@ -89,16 +97,35 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
 
   private List<String> linesAfter(String first, Shell shell) {
     List<String> lines = new ArrayList<>(List.of(first));
-    lines.add(endpointsLine(shell));
-    lines.add(shell.set("LIFEBOAT_DATA", setUp.directory()));
-    lines.add(shell.set("LIFEBOAT_CLUSTER", join(",", each -> each.node() + "=" + each.peerUrl())));
+    variables().forEach((name, value) -> lines.add(shell.set(name, value)));
+    return lines;
+  }
+
+  private Map<String, String> variables() {
+    Map<String, String> variables = new LinkedHashMap<>();
+    variables.put("ENDPOINTS", join(",", MemberSettings::clientUrl));
+    variables.put("LIFEBOAT_DATA", setUp.directory());
+    variables.put("LIFEBOAT_CLUSTER", join(",", each -> each.node() + "=" + each.peerUrl()));
     for (MemberSettings each : setUp.nodes()) {
       String name = each.node().value().toUpperCase(Locale.ROOT);
-      lines.add(shell.set(name + "_CLIENT", each.clientUrl()));
-      lines.add(shell.set(name + "_PEER", each.peerUrl()));
+      variables.put(name + "_CLIENT", each.clientUrl());
+      variables.put(name + "_PEER", each.peerUrl());
     }
-    credentials().forEach((name, file) -> lines.add(shell.set(name, file)));
-    return lines;
+    variables.putAll(credentials());
+    return variables;
+  }
+
+  /** The etcdctl that fits an etcd named with {@code --etcd} is in the same folder. */
+  ShellEnvironment forShell() {
+    Text tools = Text.of(EtcdMsg.SHELL_TOOLS);
+    return new ShellEnvironment(
+        variables(),
+        List.of("ETCDCTL_"),
+        Stream.ofNullable(System.getProperty(EngineKind.ETCD_PATH))
+            .map(named -> Path.of(named).toAbsolutePath())
+            .map(named -> Files.isDirectory(named) ? named : named.resolveSibling(""))
+            .toList(),
+        credentials().isEmpty() ? List.of(tools) : List.of(tools, Text.of(EtcdMsg.SHELL_TLS, TLS_FLAGS.strip())));
   }
 
   /** The client's files by the names of their flags, in upper case; none without TLS. */

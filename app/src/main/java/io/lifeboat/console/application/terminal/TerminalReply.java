@@ -21,11 +21,11 @@ public record TerminalReply(Result result, String output, List<String> notes) {
     NOT_KNOWN
   }
 
-  static TerminalReply done(String output) {
+  public static TerminalReply done(String output) {
     return new TerminalReply(Result.DONE, output, List.of());
   }
 
-  static TerminalReply of(Result result, String note) {
+  public static TerminalReply of(Result result, String note) {
     return new TerminalReply(result, "", List.of(note));
   }
 

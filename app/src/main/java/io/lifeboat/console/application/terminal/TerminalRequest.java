@@ -20,7 +20,8 @@ public record TerminalRequest(Kind kind, Language language, Path directory, List
     PREVIEW,
     STEP,
     CONFIRMED_STEP,
-    ENGINE
+    ENGINE,
+    TASK
   }
 
   List<String> encode() {

@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.terminal;
 
+import io.lifeboat.console.application.text.ShellMsg;
+import java.util.function.BiFunction;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.KeyLimits;
@@ -33,6 +35,8 @@ public final class TerminalService {
   private final CommandService commands;
   private final ObservedCluster observed;
   private final Supplier<Restriction> restriction;
+  private volatile BiFunction<List<String>, Messages, TerminalReply> tasks =
+      (_, messages) -> TerminalReply.of(Result.MISTAKE, messages.get(ShellMsg.NO_DRILL));
 
   /** What the window withholds at the moment. The engine's own commands always work. */
   public enum Restriction {
@@ -62,6 +66,11 @@ public final class TerminalService {
     cluster.subscribe(observed::accept);
   }
 
+  /** Passes the words of {@code lifeboat task} to a drill. */
+  public void setTaskHandler(BiFunction<List<String>, Messages, TerminalReply> handler) {
+    tasks = handler;
+  }
+
   /** Makes this the newest console in the user's data folder, until the result is closed. */
   public TerminalSocket listen(Path data) throws IOException {
     return new TerminalSocket(data, EnumNames.kebabCase(cluster.config().engine()), this::answer);
@@ -70,7 +79,7 @@ public final class TerminalService {
   TerminalReply answer(TerminalRequest request) {
     EngineKind engine = cluster.config().engine();
     Messages messages = Messages.of(request.language()).forEngine(engine);
-    if (request.kind() != TerminalRequest.Kind.ENGINE
+    if (request.kind() != TerminalRequest.Kind.ENGINE && request.kind() != TerminalRequest.Kind.TASK
         && restriction.get() == Restriction.CLUSTER_HIDDEN) {
       return TerminalReply.of(Result.REFUSED, messages.get(TerminalMsg.CLUSTER_HIDDEN));
     }
@@ -79,6 +88,7 @@ public final class TerminalService {
       case STATUS_AS_JSON ->
           TerminalReply.done(StatusJson.format(observed.state(), engine, messages));
       case PREVIEW, STEP, CONFIRMED_STEP -> answerStep(request, messages);
+      case TASK -> tasks.apply(request.words(), messages);
       case ENGINE ->
           TerminalReply.done(
               EngineAdapters.of(engine)

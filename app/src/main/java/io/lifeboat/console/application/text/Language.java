@@ -9,6 +9,9 @@ public enum Language {
   ENGLISH("en", Locale.ENGLISH, "English"),
   CHINESE("zh-CN", Locale.SIMPLIFIED_CHINESE, "简体中文");
 
+  /** Holds the tag of the language for commands that have no {@code --lang}. */
+  public static final String VARIABLE = "LIFEBOAT_LANG";
+
   private final String tag;
   private final Locale locale;
   private final String ownName;

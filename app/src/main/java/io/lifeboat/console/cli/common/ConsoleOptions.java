@@ -1,5 +1,7 @@
 package io.lifeboat.console.cli.common;
 
+import java.util.function.ToIntFunction;
+import io.lifeboat.console.application.training.drill.task.OpenDrill;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.application.diagnostics.bench.AgeingBenchmark;
@@ -71,6 +73,13 @@ public record ConsoleOptions(
   /** A drill and its random seed. */
   public record DrillChoice(Drill drill, long seed) implements Start {}
 
+  /**
+   * A drill without a window.
+   *
+   * @param player plays it and returns the exit code
+   */
+  public record InShell(DrillChoice drill, ToIntFunction<OpenDrill> player, Consumer<Text> problems) implements Start {}
+
   /** A window for an instructor and one for a trainee, with a drill or without. */
   public record Exercise(@Nullable DrillChoice drill) implements Start {}
 
@@ -123,6 +132,7 @@ public record ConsoleOptions(
   public @Nullable DrillChoice drill() {
     return switch (start) {
       case DrillChoice drill -> drill;
+      case InShell shell -> shell.drill();
       case Exercise exercise -> exercise.drill();
       default -> null;
     };

@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli.common;
 
+import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.cluster.detection.checksum.ErrorKind;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.recording.report.ReportFormat;
@@ -114,7 +115,7 @@ public final class OptionValues {
     }
   }
 
-  /** The language requested anywhere in the arguments, or the locale's language. */
+  /** The language requested anywhere in the arguments or by a drill's shell, or the locale's. */
   public static Language language(List<String> arguments) {
     for (int i = 0; i < arguments.size() && !arguments.get(i).equals("--"); i++) {
       String argument = arguments.get(i);
@@ -127,7 +128,7 @@ public final class OptionValues {
         return asked.get();
       }
     }
-    return Language.forLocale(Locale.getDefault());
+    return Optional.ofNullable(System.getenv(Language.VARIABLE)).flatMap(OptionValues::languageOf).orElseGet(() -> Language.forLocale(Locale.getDefault()));
   }
 
   private static Optional<Language> languageOf(String word) {

@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli.drill;
 
+import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -44,12 +45,13 @@ public abstract class DrillCommands extends BaseCommand {
   boolean processes;
 
   @Mixin final DrillEngineOption engine = new DrillEngineOption();
+  @Mixin final EngineOptions.Programs programs = new EngineOptions.Programs();
 
   private DrillCommands(CommandContext context) {
     super(context);
   }
 
-  /** Opens a drill in a window. */
+  /** Opens a drill in a window or in the user's shell. */
   @Command(description = "${cli.drill-about}")
   public static final class Play extends DrillCommands {
     @Parameters(paramLabel = "DRILL", arity = "0..1", description = "${cli.parameter-drill}")
@@ -57,6 +59,9 @@ public abstract class DrillCommands extends BaseCommand {
 
     @Option(names = "--name", paramLabel = "NAME", description = "${classroom.option-name}")
     private @Nullable String name;
+
+    @Option(names = "--shell", arity = "0", description = "${shell.option-shell}")
+    private boolean shell;
 
     public Play(CommandContext context) {
       super(context);
@@ -78,6 +83,7 @@ public abstract class DrillCommands extends BaseCommand {
         return usage();
       }
       Logging.applyVerbosity(verbose);
+programs.apply();
       if (DrillFinder.isOnCall(drillArgument)
           && !spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
         Path data = UserDirectories.ofCurrentUser().data();
@@ -85,17 +91,18 @@ public abstract class DrillCommands extends BaseCommand {
         String trainee =
             Objects.requireNonNullElse(history.nameAtStart(TraineeName.in(data), name), "");
         seed = engine.cases().preferredSeed(seed, history.load().of(trainee).done());
-        terminal.out().println(messages.get(OnCallMsg.SEED, seed + engine.asTyped()));
+        terminal.out().println(messages.get(OnCallMsg.SEED, seed + engine.asTyped() + (shell ? " --shell" : "")));
         terminal.out().flush();
       }
-      return open(
+      ConsoleOptions options =
           DrillFinder.beginning(
                   engine.find(drillArgument, seed, new FileChecker(terminal, messages)),
                   seed,
                   processes,
                   language,
                   theme)
-              .withOperator(name));
+              .withOperator(name);
+return shell ? new ShellDrill(context, options).run() : open(options);
     }
   }
 
@@ -115,6 +122,7 @@ public abstract class DrillCommands extends BaseCommand {
     @Override
     protected int run() throws UserErrorException, BadScenarioException {
       Logging.applyVerbosity(verbose);
+programs.apply();
       if (drillArgument.isEmpty()) {
         Hosting hosting = processes ? Hosting.PROCESSES : Hosting.THREADS;
         ClusterConfig config = engine.applyTo(ClusterConfig.defaults(seed).withHosting(hosting));

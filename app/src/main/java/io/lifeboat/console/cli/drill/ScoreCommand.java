@@ -137,9 +137,7 @@ public final class ScoreCommand extends BaseCommand {
           terminal, messages.get(isVoid ? DrillMsg.END_NO_FAULT : CliMsg.SCORE_NO_DRILL, file));
       return ExitCode.NOT_KNOWN;
     }
-    print(
-        console,
-        Debrief.of(recorded.reducer(), Objects.requireNonNull(recorded.reducer().progress())));
+    new DebriefPrinter(console, messages.forEngine(recorded.reducer().actualState().run().engine())).printScore(Debrief.of(recorded.reducer(), Objects.requireNonNull(recorded.reducer().progress())));
     if (result.missing() > 0) {
       console.println(messages.get(CliMsg.SCORE_MISSING, result.missing()));
     }
@@ -159,75 +157,4 @@ public final class ScoreCommand extends BaseCommand {
     }
   }
 
-  private void print(PrintWriter console, Debrief debrief) {
-    Drill drill = debrief.drill();
-    DrillScore score = debrief.score();
-    console.println(
-        messages.get(
-            ResultMsg.SCORE_HEAD,
-            PlainLine.of(drill.title().in(messages.language())),
-            score.drill(),
-            String.valueOf(score.seed())));
-    TraineeNames.caption(score.attendance()).map(messages::format).ifPresent(console::println);
-    console.println(messages.format(DrillFormatter.endReason(score.end())));
-    console.println();
-    printChecklist(console, score.checklist());
-    printClients(console, debrief);
-    List<List<String>> rows = new ArrayList<>();
-    for (DrillScore.Line line : score.lines()) {
-      String of = line.of() == 0 ? "" : messages.get(CliMsg.SCORE_OF, line.of());
-      rows.add(List.of(messages.format(DrillFormatter.lineTitle(line)), points(line), of));
-    }
-    rows.add(
-        List.of(
-            messages.get(CliMsg.SCORE_TOTAL),
-            String.valueOf(score.points()),
-            messages.get(CliMsg.SCORE_OF, score.of())));
-    List<String> table = Columns.formatTable(rows);
-    for (int i = 0; i < score.lines().size(); i++) {
-      console.println(table.get(i) + "   " + messages.format(score.lines().get(i).why()));
-    }
-    console.println(
-        table.getLast() + "   " + messages.get(ResultMsg.SCORE_PERCENT, score.percent()));
-    console.println(messages.format(DrillFormatter.verdict(score)));
-    Optional.ofNullable(debrief.reasons().decision())
-        .map(messages::format)
-        .ifPresent(console::println);
-    console.println();
-    if (!debrief.reasons().evidence().isEmpty()) {
-      console.println(messages.get(EvidenceMsg.HEADING));
-      debrief.reasons().evidence().forEach(line -> printIndented(console, messages.format(line)));
-      debrief.reasons().transcript().forEach(line -> console.println("    " + PlainLine.of(line)));
-      console.println();
-    }
-    OriginalTimes.withComparison(drill, score.times())
-        .forEach(line -> console.println("  " + messages.format(line)));
-  }
-
-  private void printChecklist(PrintWriter console, Checklist checklist) {
-    console.println(messages.get(ChecklistMsg.HEADING));
-    checklist.items().forEach(item -> printIndented(console, messages.format(item.describe())));
-    console.println();
-  }
-
-  private void printClients(PrintWriter console, Debrief debrief) {
-    if (debrief.account().isEmpty()) {
-      return;
-    }
-    console.println(messages.get(DrillMsg.BAND_CLIENTS));
-    debrief.account().forEach(line -> printIndented(console, messages.format(line)));
-    for (ServiceMark mark : debrief.chartMarks()) {
-      String time = ElapsedTimeFormatter.minutes(debrief.elapsedMicros(mark.atMicros()));
-      printIndented(console, time + "  " + messages.format(mark.label()));
-    }
-    console.println();
-  }
-
-  private static void printIndented(PrintWriter console, String line) {
-    console.println("  " + PlainLine.of(line));
-  }
-
-  private static String points(DrillScore.Line line) {
-    return line.points() > 0 ? "+" + line.points() : String.valueOf(line.points());
-  }
 }

@@ -63,7 +63,7 @@ record EtcdProgram(Path path, String version) {
     Path path =
         named == null
             ? search(fileName(), folders)
-                .orElseThrow(() -> new ExplainedIOException(Explanation.ETCD_MISSING.of()))
+                .orElseThrow(() -> new ExplainedIOException(InstallAdvice.forThisSystem()))
             : Path.of(named).toAbsolutePath();
     if (Files.isDirectory(path)) {
       path = path.resolve(fileName());

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine.etcd;
 
+import io.lifeboat.cluster.text.ExplainedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +24,22 @@ class EtcdProgramTest {
   @Test
   void missingProgramSaysHowToInstallIt() {
     assertThatThrownBy(() -> EtcdProgram.find(null, List.of(folder.toString())))
-        .hasMessageContaining("apt install etcd-server");
+        .hasMessageContaining("--etcd PATH");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Linux, ID=debian, ada, “sudo apt install etcd-server etcd-client”",
+    "Linux, ID=pop;ID_LIKE=\"ubuntu debian\", root, “apt install",
+    "Linux, ID=ubuntu;ID_LIKE=debian;VERSION_CODENAME=jammy, ada, etcd.io",
+    "Linux, ID=fedora, ada, dnf install etcd",
+    "Linux, ID=rocky;ID_LIKE=\"rhel fedora\", ada, etcd.io",
+    "Mac OS X, '', ada, “brew install etcd”",
+    "Windows 11, '', ada, etcd.io"
+  })
+  void adviceFitsTheSystem(String system, String release, String user, String expected) {
+    assertThat(new ExplainedIOException(InstallAdvice.of(system, release.replace(';', '\n'), user)))
+        .hasMessageContaining(expected);
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.pages.classroom;
 
+import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.application.classroom.ClassFormatter;
 import io.lifeboat.console.application.classroom.ClassPlan;
 import io.lifeboat.console.application.classroom.ClassRow;
@@ -54,7 +55,7 @@ final class RosterColumns {
             ClassMsg.COLUMN_TIME,
             60,
             FIGURE,
-            row -> started(row).map(now -> DrillPanel.formatTime(now.seconds() * 1_000_000L))),
+            row -> started(row).map(now -> ProgressFormatter.formatTime(now.seconds() * 1_000_000L))),
         column(ClassMsg.COLUMN_SCORE, 85, FIGURE, row -> ClassFormatter.score(row).map(i18n::text)),
         column(
             ClassMsg.COLUMN_HINTS,

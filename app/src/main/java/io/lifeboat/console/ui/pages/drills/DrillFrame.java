@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.pages.drills;
 
+import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
@@ -95,7 +96,7 @@ public final class DrillFrame extends HBox {
             : status.remainingMicros();
     title.setText(
         status == null ? i18n.text(DrillMsg.NO_DRILL) : status.title().in(i18n.language()));
-    clock.setText(left == null ? "" : DrillPanel.formatTime(left));
+    clock.setText(left == null ? "" : ProgressFormatter.formatTime(left));
     task.setText(status == null ? "" : currentTask(status));
     wholeTask.setText(task.getText());
     points.setText(status == null ? "" : i18n.text(DrillMsg.FRAME_POINTS, status.points()));
@@ -114,7 +115,7 @@ public final class DrillFrame extends HBox {
     if (status.phase() != DrillStatus.Phase.RUNNING) {
       DrillScore score = status.score();
       return i18n.text(
-          score == null ? DrillPanel.describeState(status) : DrillFormatter.verdict(score));
+          score == null ? ProgressFormatter.describeState(status) : DrillFormatter.verdict(score));
     }
     return status.tasks().stream()
         .filter(each -> each.stage() == TaskState.Stage.OPEN && each.dueMicros() != null)
@@ -124,7 +125,7 @@ public final class DrillFrame extends HBox {
                 i18n.text(
                     DrillMsg.FRAME_TASK,
                     each.task().cue().words(),
-                    DrillPanel.formatTime(
+                    ProgressFormatter.formatTime(
                         Math.max(
                             0, Objects.requireNonNull(each.dueMicros()) - status.nowMicros()))))
         .orElseGet(() -> i18n.text(DrillMsg.FRAME_NO_TASK));

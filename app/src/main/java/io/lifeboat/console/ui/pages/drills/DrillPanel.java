@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.pages.drills;
 
+import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * does not reveal the faults.
  */
 public final class DrillPanel extends BorderPane {
-  private static final long SECOND = 1_000_000;
+
 
   /** The heights, in font sizes, that leave room for a task next to the checklist's details. */
   private static final double HEIGHT_FOR_ALL_DETAILS = 34;
@@ -189,7 +190,7 @@ public final class DrillPanel extends BorderPane {
     } else {
       title.setText(status.title().in(i18n.language()));
       story.setText(status.story().in(i18n.language()));
-      state.setText(i18n.text(describeState(status)));
+      state.setText(i18n.text(ProgressFormatter.describeState(status)));
       showTasks(status);
       checklist.show(status.checklist(), this::hasRoomForDetail);
       diagnosis.show(status.choices(), status.nodes());
@@ -223,24 +224,6 @@ public final class DrillPanel extends BorderPane {
     if (hasAppeared) {
       FxThread.later(begin.button()::requestFocus);
     }
-  }
-
-  static Text describeState(DrillStatus status) {
-    Text obstacle = status.obstacle();
-    Long left = status.remainingMicros();
-    return switch (status.phase()) {
-      case BRIEFING -> Text.of(DrillMsg.PHASE_BRIEFING);
-      case WAITING -> Text.of(DrillMsg.PHASE_WAITING);
-      case PREPARING -> Text.of(DrillMsg.PHASE_PREPARING);
-      case RUNNING -> Text.of(DrillMsg.PHASE_RUNNING, formatTime(left == null ? 0 : left));
-      case OVER -> DrillFormatter.endReason(status.end());
-      case FAILED -> obstacle == null ? Text.of(DrillMsg.OBSTACLE_NOT_READY) : obstacle;
-    };
-  }
-
-  /** Formats a time as "2:05". */
-  public static String formatTime(long micros) {
-    return ElapsedTimeFormatter.minutes(micros + SECOND - 1);
   }
 
   private void showTasks(DrillStatus status) {

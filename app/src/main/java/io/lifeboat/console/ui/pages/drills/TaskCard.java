@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.pages.drills;
 
+import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
@@ -57,12 +58,7 @@ final class TaskCard extends VBox {
     cue.setText(task.task().cue().words().in(i18n.language()));
     requirement.setText(i18n.text(DrillFormatter.requirement(task.task())));
     setAccessibleHelp(requirement.getText());
-    Text progress = describeStage(task, nowMicros);
-    stage.setText(
-        i18n.text(
-            task.stage().isOver()
-                ? progress
-                : Text.of(DrillMsg.STAGE_POINTS, progress, task.task().points())));
+    stage.setText(i18n.text(ProgressFormatter.describeTask(task, nowMicros)));
     Long due = task.dueMicros();
     pseudoClassStateChanged(OPEN, task.stage() == Stage.OPEN && due != null);
     pseudoClassStateChanged(LATE, task.stage() == Stage.OPEN && due != null && nowMicros > due);
@@ -83,23 +79,4 @@ final class TaskCard extends VBox {
     setAccessibleText(String.join(" ", cue.getText(), missing.getText(), stage.getText()));
   }
 
-  private Text describeStage(TaskState task, long now) {
-    Long due = task.dueMicros();
-    return switch (task.stage()) {
-      case WAITING -> Text.of(DrillMsg.STAGE_WAITING);
-      case OPEN ->
-          due == null
-              ? Text.of(DrillMsg.STAGE_HOLDS)
-              : now <= due
-                  ? Text.of(DrillMsg.STAGE_OPEN, DrillPanel.formatTime(due - now))
-                  : Text.of(DrillMsg.STAGE_LATE);
-      case MET -> Text.of(DrillMsg.STAGE_MET, outcomeText(task, true));
-      case LATE -> Text.of(DrillMsg.STAGE_MET_LATE, outcomeText(task, true));
-      case MISSED -> Text.of(DrillMsg.STAGE_MISSED);
-    };
-  }
-
-  private String outcomeText(TaskState task, boolean met) {
-    return (met ? task.task().met() : task.task().notMet()).in(i18n.language());
-  }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.debrief;
 
+import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
@@ -43,6 +44,12 @@ public final class DrillFormatter {
     return pausedSeconds == 0
         ? passOrFail(score)
         : Text.of(OnCallMsg.PAUSED, passOrFail(score), pausedSeconds);
+  }
+
+  /** The verdict with the points. */
+  public static Text outcome(DrillScore score) {
+    Text total = Text.of(DrillMsg.DEBRIEF_TOTAL, score.points(), score.of(), score.percent());
+    return score.passed() ? Text.of(ShellMsg.PASSED, total) : Text.of(ShellMsg.FAILED, verdict(score), total);
   }
 
   private static Text passOrFail(DrillScore score) {

@@ -1,5 +1,8 @@
 package io.lifeboat.console.application.training.drill.play;
 
+import java.util.function.BooleanSupplier;
+import java.time.Duration;
+import io.lifeboat.cluster.concurrent.ChangeSignal;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
@@ -96,6 +99,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private final AtomicLong dropped = new AtomicLong();
   private final AtomicInteger unanswered = new AtomicInteger();
   private final AtomicReference<@Nullable String> trainee = new AtomicReference<>();
+  private final ChangeSignal changes = new ChangeSignal();
   private final DrillClock clock;
 
   private final List<MalfunctionKind> drawnKinds;
@@ -185,6 +189,12 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
    */
   public void setOnChange(Runnable listener) {
     onChange = listener;
+  }
+
+  /** Waits for a condition, which is tested at every tick. False after the limit or an interrupt. */
+  public boolean await(BooleanSupplier condition, Duration limit) {
+    changes.await(condition, limit);
+    return condition.getAsBoolean();
   }
 
   // Actions of the trainee
@@ -458,6 +468,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private void updateView(DrillReducer due, long now) {
     status = createView(due, now);
     onChange.run();
+    changes.signal();
   }
 
   private DrillStatus createView(DrillReducer due, long now) {

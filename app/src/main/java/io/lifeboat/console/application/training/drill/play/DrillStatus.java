@@ -65,7 +65,11 @@ public record DrillStatus(
     RUNNING,
     OVER,
     /** It could not start, or its fault never appeared. */
-    FAILED
+    FAILED;
+
+    public boolean hasEnded() {
+      return this == OVER || this == FAILED;
+    }
   }
 
   /** The remaining time; null before the start. */

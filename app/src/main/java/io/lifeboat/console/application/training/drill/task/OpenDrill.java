@@ -1,0 +1,17 @@
+package io.lifeboat.console.application.training.drill.task;
+
+import io.lifeboat.console.application.training.drill.debrief.Debrief;
+import java.util.function.Supplier;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
+import org.jspecify.annotations.Nullable;
+import io.lifeboat.console.application.state.ConsoleState;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+/**
+ * A drill whose cluster has started without a window.
+ *
+ * @param seen the state that the trainee may see
+ * @param debrief completes when the drill has ended with a score
+ * @param recording null if the run is not recorded
+ */
+public record OpenDrill(DrillSession session, TaskService tasks, Supplier<ConsoleState> seen, CompletableFuture<Debrief> debrief, @Nullable Path recording) {}

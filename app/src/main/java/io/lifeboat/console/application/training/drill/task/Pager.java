@@ -1,0 +1,93 @@
+package io.lifeboat.console.application.training.drill.task;
+
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.ConsoleState;
+import java.util.ArrayList;
+import java.util.Set;
+import io.lifeboat.console.application.text.Text;
+import java.util.function.Supplier;
+import io.lifeboat.console.application.text.ShellMsg;
+import io.lifeboat.console.application.training.drill.file.Standard;
+import java.util.Comparator;
+import io.lifeboat.console.application.training.drill.play.Workplace;
+import io.lifeboat.console.application.training.drill.play.DrillStatus;
+import io.lifeboat.console.application.training.drill.score.TaskState;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import java.util.List;
+/** Decides which alarms page a trainee, and what is new since the trainee was last notified. */
+public final class Pager {
+  /** How long an alert may take before the customer's complaint comes alone. */
+  private static final long PAGE_MICROS = 12_000_000;
+
+  private final DrillSession session;
+  private final Supplier<ConsoleState> seen;
+  private final Set<String> announcedTasks = new HashSet<>();
+  private Set<AlarmKey> announcedPages = Set.of();
+
+  public Pager(DrillSession session, Supplier<ConsoleState> seen) {
+    this.session = session;
+    this.seen = seen;
+  }
+
+  /** Oldest first. An external engine's operator has only the alerts of its own monitoring. */
+  List<AlarmLine> pages() {
+    DrillStatus status = session.status();
+    Long begun = status.begunMicros();
+    if (begun == null || status.workplace() == Workplace.TERMINAL_ONLY) {
+      return List.of();
+    }
+    return seen.get().alarms().active().stream()
+        .filter(line -> line.raisedMicros() >= begun)
+        .filter(line -> !session.drill().needsTerminal() || line.key().kind().isAlert())
+        .sorted(Comparator.comparingLong(AlarmLine::raisedMicros))
+        .toList();
+  }
+
+  List<AlarmLine> unacknowledged() {
+    return pages().stream().filter(line -> line.state().needsAcknowledgement()).toList();
+  }
+
+  /** Whether the trainee has something to do. */
+  public boolean isTraineeNeeded() {
+    DrillStatus status = session.status();
+    boolean isOnCall = session.drill().isOnCall();
+    if (status.phase() != DrillStatus.Phase.RUNNING) {
+      return false;
+    }
+    return (isOnCall && !pages().isEmpty())
+        || !session.drill().asksFor(Standard.Timed.class)
+        || status.tasks().stream()
+            .filter(task -> task.task().standard() instanceof Standard.Timed)
+            .map(TaskState::givenMicros)
+            .anyMatch(given -> given != null && (!isOnCall || status.nowMicros() - given >= PAGE_MICROS));
+  }
+
+  /** An alarm that comes and goes pages again only after it was acknowledged. */
+  public List<Text> takeNewPages() {
+    List<AlarmLine> waiting = unacknowledged();
+    Set<AlarmKey> known = announcedPages;
+    announcedPages = waiting.stream().map(AlarmLine::key).collect(Collectors.toSet());
+    return waiting.stream().filter(line -> !known.contains(line.key())).map(Pager::describe).toList();
+  }
+
+  public List<Text> takeNewTasks() {
+    List<Text> news = new ArrayList<>();
+    for (TaskState task : TaskSheet.numbered(session.status())) {
+      if (task.stage() == TaskState.Stage.OPEN && announcedTasks.add(task.task().id())) {
+        news.add(Text.of(ShellMsg.NEW_TASK, task.task().cue().words()));
+      }
+    }
+    return news;
+  }
+
+  static Text describe(AlarmLine line) {
+    Text page = Text.of(ShellMsg.PAGE, line.title());
+    if (line.clearedMicros() != null) {
+      return Text.of(ShellMsg.PAGE_CLEARED, page);
+    }
+    return line.state().needsAcknowledgement() ? page : Text.of(ShellMsg.PAGE_ACKNOWLEDGED, page);
+  }
+}

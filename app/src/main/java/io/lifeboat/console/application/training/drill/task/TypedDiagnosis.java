@@ -1,0 +1,65 @@
+package io.lifeboat.console.application.training.drill.task;
+
+import java.util.Map;
+import java.util.LinkedHashSet;
+import io.lifeboat.cluster.text.PlainLine;
+import java.util.Locale;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.ShellMsg;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import io.lifeboat.cluster.text.KeywordMatcher;
+import java.util.Set;
+import java.util.stream.Stream;
+import io.lifeboat.console.application.text.Text;
+/** The words after {@code lifeboat task answer}. */
+sealed interface TypedDiagnosis {
+  record Valid(MalfunctionKind kind, List<NodeId> nodes) implements TypedDiagnosis {}
+
+  record Invalid(Text reason) implements TypedDiagnosis {}
+
+  /** The order of the words, their case and what separates them do not matter. */
+  static TypedDiagnosis parse(String typed, List<MalfunctionKind> choices, List<NodeId> known) {
+    List<String> words = new ArrayList<>();
+    Set<NodeId> nodes = new LinkedHashSet<>();
+    for (String word : split(typed)) {
+      if (!word.matches("n?\\d{1,9}")) {
+        words.add(word);
+      } else if (known.stream().anyMatch(node -> node.value().equals(word))) {
+        nodes.add(new NodeId(word));
+      } else {
+        return new Invalid(Text.of(ShellMsg.UNKNOWN_NODE, word, known));
+      }
+    }
+    Map<String, MalfunctionKind> spellings = new LinkedHashMap<>();
+    for (MalfunctionKind choice : choices) {
+      spellings.put(choice.word(), choice);
+      spellings.put(String.join("-", split(choice.word()).reversed()), choice);
+    }
+    String name = PlainLine.abbreviate(words.isEmpty() ? typed : String.join("-", words));
+    MalfunctionKind kind = spellings.get(name);
+    if (kind == null) {
+      return new Invalid(
+          KeywordMatcher.nearest(name, spellings.keySet())
+              .map(spellings::get)
+              .map(near -> Text.of(ShellMsg.NEAREST_CAUSE, name, near.word()))
+              .orElseGet(() -> Text.of(ShellMsg.UNKNOWN_CAUSE, name)));
+    }
+    return kind.isNodeSpecific() && nodes.isEmpty()
+        ? new Invalid(Text.of(ShellMsg.NEEDS_NODE, synopsis(kind)))
+        : new Valid(kind, List.copyOf(nodes));
+  }
+
+  static String synopsis(MalfunctionKind kind) {
+    if (kind == MalfunctionKind.PARTITION) {
+      return kind.word() + " NODE...";
+    }
+    return kind.word() + (kind.isOnLink() ? " NODE [NODE]" : kind.isNodeSpecific() ? " NODE" : "");
+  }
+
+  private static List<String> split(String text) {
+    return Stream.of(text.toLowerCase(Locale.ROOT).split("[^\\p{L}\\p{N}]+")).filter(word -> !word.isEmpty()).toList();
+  }
+}
