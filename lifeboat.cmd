@@ -25,6 +25,7 @@ set "PURPOSE="
 set "CACHE="
 set "WINDOW="
 call :window %*
+if not errorlevel 1 call :no_shell %*
 if not errorlevel 1 set "WINDOW=yes"
 if defined WINDOW set PURPOSE="@%BUILT%\window.args"
 if "%~1"=="check" set PURPOSE="@%BUILT%\window.args"
@@ -63,6 +64,13 @@ for %%w in (-h --help -V --version) do if "%~1"=="%%w" exit /b 1
 set "FIRST=%~1"
 if "%FIRST:~0,1%"=="-" exit /b 0
 exit /b 1
+
+:no_shell
+rem Errorlevel 0 unless an argument asks for a shell instead of the window.
+if "%~1"=="" exit /b 0
+if "%~1"=="--shell" exit /b 1
+shift
+goto no_shell
 
 :replays
 rem Errorlevel 0 if the program only reads a recording. Those flags choose a collector, and Java refuses to start with two,

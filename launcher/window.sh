@@ -1,10 +1,10 @@
 # shellcheck shell=sh
 # Whether a command opens a window, and what Linux needs for one. Needs java.sh.
 
-wants_window() { # ARGUMENTS...: no subcommand, or one that opens windows; and not only asking for help
+wants_window() { # ARGUMENTS...: no subcommand, or one that opens windows; and not asking for help or for a shell
   for argument in "$@"; do
     case $argument in
-      -h | --help | -V | --version | --list) return 1 ;;
+      -h | --help | -V | --version | --list | --shell) return 1 ;;
     esac
   done
   while [ $# -gt 0 ]; do

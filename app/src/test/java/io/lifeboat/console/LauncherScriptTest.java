@@ -124,6 +124,8 @@ class LauncherScriptTest {
         "--lang zh scenarios",
         "drill check x.json",
         "drill rehearse x.json",
+        "drill on-call --engine etcd --shell",
+        "--lang zh drill --shell on-call",
         "run x",
         "present --list",
         "smoke --help"

@@ -10,6 +10,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,6 +18,9 @@ import org.slf4j.LoggerFactory;
 
 /** Sends a request to the newest of this user's consoles. */
 public final class TerminalClient {
+  /** The variable with the process id of the only console that may answer. */
+  public static final String CONSOLE_VARIABLE = "LIFEBOAT_CONSOLE";
+
   private static final Logger log = LoggerFactory.getLogger(TerminalClient.class);
   private static final Duration GREETING_LIMIT = Duration.ofSeconds(5);
 
@@ -34,10 +38,21 @@ public final class TerminalClient {
    */
   public static Optional<TerminalReply> ask(
       Path data, @Nullable EngineKind engine, TerminalRequest request) throws IOException {
+    return ask(data, engine, request, System.getenv());
+  }
+
+  static Optional<TerminalReply> ask(
+      Path data,
+      @Nullable EngineKind engine,
+      TerminalRequest request,
+      Map<String, String> variables)
+      throws IOException {
+    String process = variables.getOrDefault(CONSOLE_VARIABLE, "").strip();
     Messages messages = Messages.of(request.language());
     List<ConsoleAddress> consoles =
         ConsoleAddress.newestFirst(data).stream()
             .filter(each -> engine == null || each.engine().equals(EnumNames.kebabCase(engine)))
+            .filter(each -> process.isEmpty() || process.equals(String.valueOf(each.process())))
             .toList();
     for (ConsoleAddress console : consoles) {
       Optional<TerminalReply> reply = askOne(console, request, messages);
@@ -48,7 +63,7 @@ public final class TerminalClient {
                     .skip(consoles.indexOf(console) + 1L)
                     .filter(ConsoleAddress::hasProcess)
                     .count();
-        return open == 1
+        return open == 1 || !process.isEmpty()
             ? reply
             : reply.map(
                 it ->

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,26 @@ class TerminalSocketTest {
       assertThat(ask(EngineKind.PAXOS)).isEmpty();
     }
     assertThat(ask(null)).isEmpty();
+  }
+
+  @Test
+  void onlyConsoleOfNamedProcessAnswersWithoutNote() throws IOException {
+    try (var _ = open("atomix");
+        var _ = open("etcd");
+        var _ = new SocketFile(data.resolve("consoles/99999999999999-1-paxos"))) {
+      assertThat(askProcess(String.valueOf(ProcessHandle.current().pid())))
+          .contains(TerminalReply.done("etcd"));
+      assertThat(askProcess("999999999")).isEmpty();
+      assertThat(askProcess("mistyped")).isEmpty();
+    }
+  }
+
+  private Optional<TerminalReply> askProcess(String process) throws IOException {
+    return TerminalClient.ask(
+        data,
+        null,
+        new TerminalRequest(Kind.STATUS, Language.ENGLISH, data, List.of()),
+        Map.of(TerminalClient.CONSOLE_VARIABLE, process));
   }
 
   @Test
