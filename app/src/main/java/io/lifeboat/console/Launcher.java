@@ -1,6 +1,5 @@
 package io.lifeboat.console;
 
-import io.lifeboat.console.bootstrap.HeadlessDrill;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.degradation.script.PythonRuntime;
@@ -20,6 +19,7 @@ import io.lifeboat.console.bootstrap.ConsoleApplication;
 import io.lifeboat.console.bootstrap.GalleryApplication;
 import io.lifeboat.console.bootstrap.GraphicsCard;
 import io.lifeboat.console.bootstrap.HeadlessConsole;
+import io.lifeboat.console.bootstrap.HeadlessDrill;
 import io.lifeboat.console.bootstrap.IdleBenchmark;
 import io.lifeboat.console.bootstrap.LogFiles;
 import io.lifeboat.console.bootstrap.RecordingApplication;
@@ -129,7 +129,10 @@ public final class Launcher {
       return ran ? ExitCode.INTERRUPTED : ExitCode.NOT_STARTED;
     }
     if (options.start() instanceof ConsoleOptions.InShell shell) {
-      return new HeadlessDrill(startupOptions(options), recordings, directories.data(), shell.problems()).run(shell.player()).orElse(ExitCode.NOT_STARTED);
+      return new HeadlessDrill(
+              startupOptions(options), recordings, directories.data(), shell.problems())
+          .run(shell.player())
+          .orElse(ExitCode.NOT_STARTED);
     }
     ConsoleApplication console = createConsole(options, directories.preferences(), recordings);
     if (options.start() instanceof JoinClass join) {

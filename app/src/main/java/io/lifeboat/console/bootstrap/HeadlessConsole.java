@@ -1,14 +1,11 @@
 package io.lifeboat.console.bootstrap;
 
 import io.lifeboat.cluster.Cluster;
-import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.HttpMsg;
-import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
@@ -62,5 +59,4 @@ public record HeadlessConsole(HttpGateway http, Consumer<Text> news, Consumer<Te
             });
     news.accept(Text.of(HttpMsg.RUNNING));
   }
-
 }

@@ -1,6 +1,5 @@
 package io.lifeboat.console.bootstrap;
 
-import io.lifeboat.console.application.training.drill.task.TaskService;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.client.ClientPort;
@@ -16,6 +15,7 @@ import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
 import io.lifeboat.console.application.training.drill.play.Workplace;
+import io.lifeboat.console.application.training.drill.task.TaskService;
 import io.lifeboat.console.application.training.drill.trainee.TraineeCluster;
 import io.lifeboat.console.application.training.instructor.ClusterCheckpoint;
 import io.lifeboat.console.application.training.instructor.InstructorLedExercise;

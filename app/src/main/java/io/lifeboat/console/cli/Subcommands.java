@@ -1,6 +1,5 @@
 package io.lifeboat.console.cli;
 
-import io.lifeboat.console.cli.live.TaskCommand;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.audit.AuditCommands;
 import io.lifeboat.console.cli.bench.BenchCommands;
@@ -23,6 +22,7 @@ import io.lifeboat.console.cli.installation.ManualCommand;
 import io.lifeboat.console.cli.installation.SmokeCommand;
 import io.lifeboat.console.cli.lab.LabCommands;
 import io.lifeboat.console.cli.live.LiveCommands;
+import io.lifeboat.console.cli.live.TaskCommand;
 import io.lifeboat.console.cli.policy.PolicyCommands;
 import io.lifeboat.console.cli.recording.CheckHistoryCommand;
 import io.lifeboat.console.cli.recording.RecordingCommands;

@@ -43,8 +43,10 @@ public enum Explanation implements Template {
 
   // etcd
   NEEDS_ETCD("only the engine etcd offers this"),
-  ETCD_MISSING("etcd is not on the PATH; download it from https://etcd.io, and name it with --etcd PATH"),
-  ETCD_MISSING_PACKAGE("etcd is not on the PATH; install it with “{0}”, or name it with --etcd PATH"),
+  ETCD_MISSING(
+      "etcd is not on the PATH; download it from https://etcd.io, and name it with --etcd PATH"),
+  ETCD_MISSING_PACKAGE(
+      "etcd is not on the PATH; install it with “{0}”, or name it with --etcd PATH"),
   ETCD_NOT_USABLE("{0} is not an etcd of version 3.4 or later"),
   ETCD_ONLY_HERE("etcd runs only on this machine, not on other hosts"),
   ETCD_NO_PORTS("no free ports were found for etcd on 127.0.0.1"),

@@ -1,14 +1,15 @@
 package io.lifeboat.console.application.engine;
 
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.io.File;
 import io.lifeboat.console.application.text.ShellMsg;
+import io.lifeboat.console.application.text.Text;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.lifeboat.console.application.text.Text;
+
 /**
  * What a trainee's shell needs to work with an engine.
  *
@@ -16,8 +17,13 @@ import io.lifeboat.console.application.text.Text;
  * @param folders these come first on the PATH
  * @param advice how to reach the cluster
  */
-public record ShellEnvironment(Map<String, String> variables, List<String> removedPrefixes, List<Path> folders, List<Text> advice) {
-  static final ShellEnvironment EMBEDDED = new ShellEnvironment(Map.of(), List.of(), List.of(), List.of(Text.of(ShellMsg.TOOLS)));
+public record ShellEnvironment(
+    Map<String, String> variables,
+    List<String> removedPrefixes,
+    List<Path> folders,
+    List<Text> advice) {
+  static final ShellEnvironment EMBEDDED =
+      new ShellEnvironment(Map.of(), List.of(), List.of(), List.of(Text.of(ShellMsg.TOOLS)));
 
   public ShellEnvironment withVariable(String name, String value) {
     Map<String, String> all = new LinkedHashMap<>(variables);
@@ -26,7 +32,11 @@ public record ShellEnvironment(Map<String, String> variables, List<String> remov
   }
 
   public ShellEnvironment withFolder(Path first) {
-    return new ShellEnvironment(variables, removedPrefixes, Stream.concat(Stream.of(first), folders.stream()).toList(), advice);
+    return new ShellEnvironment(
+        variables,
+        removedPrefixes,
+        Stream.concat(Stream.of(first), folders.stream()).toList(),
+        advice);
   }
 
   /** The start of the PATH, with a separator at its end. */

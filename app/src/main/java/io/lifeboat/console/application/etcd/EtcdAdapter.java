@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.etcd;
 
-import io.lifeboat.console.application.engine.ShellEnvironment;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.engine.EngineAdapter;
+import io.lifeboat.console.application.engine.ShellEnvironment;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.EtcdMsg;

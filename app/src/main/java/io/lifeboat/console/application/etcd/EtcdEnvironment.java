@@ -1,19 +1,18 @@
 package io.lifeboat.console.application.etcd;
 
-import io.lifeboat.console.application.engine.ShellEnvironment;
-import io.lifeboat.console.application.text.Text;
-import java.util.LinkedHashMap;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.console.application.text.EtcdMsg;
-import java.util.stream.Stream;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.engine.ShellEnvironment;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.Text;
 import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +22,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a terminal or Prometheus needs to reach an etcd cluster. */
 public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
@@ -125,7 +125,9 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
             .map(named -> Path.of(named).toAbsolutePath())
             .map(named -> Files.isDirectory(named) ? named : named.resolveSibling(""))
             .toList(),
-        credentials().isEmpty() ? List.of(tools) : List.of(tools, Text.of(EtcdMsg.SHELL_TLS, TLS_FLAGS.strip())));
+        credentials().isEmpty()
+            ? List.of(tools)
+            : List.of(tools, Text.of(EtcdMsg.SHELL_TLS, TLS_FLAGS.strip())));
   }
 
   /** The client's files by the names of their flags, in upper case; none without TLS. */

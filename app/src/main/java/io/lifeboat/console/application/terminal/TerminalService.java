@@ -1,7 +1,5 @@
 package io.lifeboat.console.application.terminal;
 
-import io.lifeboat.console.application.text.ShellMsg;
-import java.util.function.BiFunction;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.KeyLimits;
@@ -21,11 +19,13 @@ import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.terminal.TerminalReply.Result;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.TerminalMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +79,8 @@ public final class TerminalService {
   TerminalReply answer(TerminalRequest request) {
     EngineKind engine = cluster.config().engine();
     Messages messages = Messages.of(request.language()).forEngine(engine);
-    if (request.kind() != TerminalRequest.Kind.ENGINE && request.kind() != TerminalRequest.Kind.TASK
+    if (request.kind() != TerminalRequest.Kind.ENGINE
+        && request.kind() != TerminalRequest.Kind.TASK
         && restriction.get() == Restriction.CLUSTER_HIDDEN) {
       return TerminalReply.of(Result.REFUSED, messages.get(TerminalMsg.CLUSTER_HIDDEN));
     }

@@ -1,7 +1,5 @@
 package io.lifeboat.console.cli.common;
 
-import java.util.function.ToIntFunction;
-import io.lifeboat.console.application.training.drill.task.OpenDrill;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.application.diagnostics.bench.AgeingBenchmark;
@@ -13,10 +11,12 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.task.OpenDrill;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +78,8 @@ public record ConsoleOptions(
    *
    * @param player plays it and returns the exit code
    */
-  public record InShell(DrillChoice drill, ToIntFunction<OpenDrill> player, Consumer<Text> problems) implements Start {}
+  public record InShell(DrillChoice drill, ToIntFunction<OpenDrill> player, Consumer<Text> problems)
+      implements Start {}
 
   /** A window for an instructor and one for a trainee, with a drill or without. */
   public record Exercise(@Nullable DrillChoice drill) implements Start {}

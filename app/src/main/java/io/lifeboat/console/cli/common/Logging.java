@@ -1,8 +1,8 @@
 package io.lifeboat.console.cli.common;
 
-import org.slf4j.Logger;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sets the log levels. The defaults are in {@code LogProvider}. */

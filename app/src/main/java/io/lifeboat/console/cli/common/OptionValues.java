@@ -1,6 +1,5 @@
 package io.lifeboat.console.cli.common;
 
-import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.cluster.detection.checksum.ErrorKind;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.recording.report.ReportFormat;
@@ -128,7 +127,9 @@ public final class OptionValues {
         return asked.get();
       }
     }
-    return Optional.ofNullable(System.getenv(Language.VARIABLE)).flatMap(OptionValues::languageOf).orElseGet(() -> Language.forLocale(Locale.getDefault()));
+    return Optional.ofNullable(System.getenv(Language.VARIABLE))
+        .flatMap(OptionValues::languageOf)
+        .orElseGet(() -> Language.forLocale(Locale.getDefault()));
   }
 
   private static Optional<Language> languageOf(String word) {

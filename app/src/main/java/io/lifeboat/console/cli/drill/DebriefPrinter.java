@@ -1,27 +1,28 @@
 package io.lifeboat.console.cli.drill;
 
-import io.lifeboat.console.cli.common.CliMsg;
-import java.util.Optional;
-import io.lifeboat.console.application.training.drill.debrief.Lesson;
-import io.lifeboat.console.application.text.DrillMsg;
-import java.util.ArrayList;
-import io.lifeboat.console.application.text.ResultMsg;
-import io.lifeboat.console.application.training.drill.score.Checklist;
-import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.debrief.Debrief;
-import io.lifeboat.console.application.training.drill.score.DrillScore;
-import io.lifeboat.console.application.text.Columns;
-import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
-import java.io.PrintWriter;
-import io.lifeboat.console.application.text.EvidenceMsg;
-import io.lifeboat.console.application.text.ElapsedTimeFormatter;
-import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.state.clients.ServiceMark;
 import io.lifeboat.cluster.text.PlainLine;
-import io.lifeboat.console.application.training.drill.trainee.TraineeNames;
+import io.lifeboat.console.application.state.clients.ServiceMark;
 import io.lifeboat.console.application.text.ChecklistMsg;
-import java.util.List;
+import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.ElapsedTimeFormatter;
+import io.lifeboat.console.application.text.EvidenceMsg;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.ResultMsg;
+import io.lifeboat.console.application.training.drill.debrief.Debrief;
+import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
+import io.lifeboat.console.application.training.drill.debrief.Lesson;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.score.Checklist;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.trainee.TraineeNames;
 import io.lifeboat.console.application.training.incident.OriginalTimes;
+import io.lifeboat.console.cli.common.CliMsg;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /** Prints the debrief of a drill. */
 record DebriefPrinter(PrintWriter console, Messages messages) {
   /** For the trainee: the verdict, the score with its reasons, and what to learn from it. */

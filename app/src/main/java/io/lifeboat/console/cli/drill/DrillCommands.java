@@ -1,6 +1,5 @@
 package io.lifeboat.console.cli.drill;
 
-import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -15,6 +14,7 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
+import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.UserErrorException;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ public abstract class DrillCommands extends BaseCommand {
         return usage();
       }
       Logging.applyVerbosity(verbose);
-programs.apply();
+      programs.apply();
       if (DrillFinder.isOnCall(drillArgument)
           && !spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
         Path data = UserDirectories.ofCurrentUser().data();
@@ -91,7 +91,10 @@ programs.apply();
         String trainee =
             Objects.requireNonNullElse(history.nameAtStart(TraineeName.in(data), name), "");
         seed = engine.cases().preferredSeed(seed, history.load().of(trainee).done());
-        terminal.out().println(messages.get(OnCallMsg.SEED, seed + engine.asTyped() + (shell ? " --shell" : "")));
+        terminal
+            .out()
+            .println(
+                messages.get(OnCallMsg.SEED, seed + engine.asTyped() + (shell ? " --shell" : "")));
         terminal.out().flush();
       }
       ConsoleOptions options =
@@ -102,7 +105,7 @@ programs.apply();
                   language,
                   theme)
               .withOperator(name);
-return shell ? new ShellDrill(context, options).run() : open(options);
+      return shell ? new ShellDrill(context, options).run() : open(options);
     }
   }
 
@@ -122,7 +125,7 @@ return shell ? new ShellDrill(context, options).run() : open(options);
     @Override
     protected int run() throws UserErrorException, BadScenarioException {
       Logging.applyVerbosity(verbose);
-programs.apply();
+      programs.apply();
       if (drillArgument.isEmpty()) {
         Hosting hosting = processes ? Hosting.PROCESSES : Hosting.THREADS;
         ClusterConfig config = engine.applyTo(ClusterConfig.defaults(seed).withHosting(hosting));

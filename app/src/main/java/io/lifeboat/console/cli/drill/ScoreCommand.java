@@ -2,30 +2,18 @@ package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.text.JsonMappers;
-import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.files.OutputFormat;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.results.ScoreFormat;
 import io.lifeboat.console.application.results.ScoreTable;
-import io.lifeboat.console.application.state.clients.ServiceMark;
-import io.lifeboat.console.application.text.ChecklistMsg;
-import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.text.ElapsedTimeFormatter;
-import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
-import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.debrief.DrillResult;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
-import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.score.Checklist;
-import io.lifeboat.console.application.training.drill.score.DrillScore;
-import io.lifeboat.console.application.training.drill.trainee.TraineeNames;
-import io.lifeboat.console.application.training.incident.OriginalTimes;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -43,7 +31,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -137,7 +124,9 @@ public final class ScoreCommand extends BaseCommand {
           terminal, messages.get(isVoid ? DrillMsg.END_NO_FAULT : CliMsg.SCORE_NO_DRILL, file));
       return ExitCode.NOT_KNOWN;
     }
-    new DebriefPrinter(console, messages.forEngine(recorded.reducer().actualState().run().engine())).printScore(Debrief.of(recorded.reducer(), Objects.requireNonNull(recorded.reducer().progress())));
+    new DebriefPrinter(console, messages.forEngine(recorded.reducer().actualState().run().engine()))
+        .printScore(
+            Debrief.of(recorded.reducer(), Objects.requireNonNull(recorded.reducer().progress())));
     if (result.missing() > 0) {
       console.println(messages.get(CliMsg.SCORE_MISSING, result.missing()));
     }
@@ -156,5 +145,4 @@ public final class ScoreCommand extends BaseCommand {
       throw UserErrorException.cannotRead(file, e);
     }
   }
-
 }

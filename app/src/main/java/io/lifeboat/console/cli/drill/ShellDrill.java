@@ -1,38 +1,40 @@
 package io.lifeboat.console.cli.drill;
 
-import java.util.concurrent.TimeoutException;
-import io.lifeboat.console.cli.shell.Tty;
-import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.engine.ShellEnvironment;
-import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.terminal.TerminalClient;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
-import io.lifeboat.console.cli.common.ConsoleOptions;
-import io.lifeboat.console.cli.common.InterruptHandler;
-import io.lifeboat.console.application.training.drill.task.Pager;
-import io.lifeboat.console.application.training.drill.task.DrillFinisher;
-import io.lifeboat.console.application.text.ShellMsg;
-import java.io.IOException;
-import java.nio.file.Path;
-import io.lifeboat.console.application.training.drill.task.OpenDrill;
-import java.time.Duration;
-import java.io.PrintWriter;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
-import java.util.function.Consumer;
-import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
-import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.UserErrorPrinter;
-import io.lifeboat.console.cli.common.Logging;
-import io.lifeboat.console.cli.shell.UserShell;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ExecutionException;
-import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.training.drill.task.DrillFinisher;
+import io.lifeboat.console.application.training.drill.task.OpenDrill;
+import io.lifeboat.console.application.training.drill.task.Pager;
 import io.lifeboat.console.cli.common.CommandContext;
+import io.lifeboat.console.cli.common.ConsoleOptions;
+import io.lifeboat.console.cli.common.ExitCode;
+import io.lifeboat.console.cli.common.InterruptHandler;
+import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.common.UserErrorPrinter;
+import io.lifeboat.console.cli.shell.Tty;
+import io.lifeboat.console.cli.shell.UserShell;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
 /** Plays a drill in the user's shell: the page, the shell, and the debrief. */
 final class ShellDrill {
   private static final Duration NEWS_INTERVAL = Duration.ofMillis(250);
@@ -60,7 +62,13 @@ final class ShellDrill {
       printStory();
     }
     print(Text.of(drill.isOnCall() ? ShellMsg.AWAITING_PAGE : ShellMsg.AWAITING_TASK));
-    ConsoleOptions inShell = new ConsoleOptions(new ConsoleOptions.InShell(choice, this::play, this::printProblem), options.cluster(), options.language(), null, options.operator());
+    ConsoleOptions inShell =
+        new ConsoleOptions(
+            new ConsoleOptions.InShell(choice, this::play, this::printProblem),
+            options.cluster(),
+            options.language(),
+            null,
+            options.operator());
     try {
       return InterruptHandler.runInterruptibly(() -> context.opener().applyAsInt(inShell));
     } catch (InterruptedException e) {
@@ -73,7 +81,9 @@ final class ShellDrill {
     Pager pager = new Pager(drill.session(), drill.seen());
     try {
       // The drill's own limits end this wait.
-      while (!drill.session().await(() -> pager.isTraineeNeeded() || hasEnded(drill), NEWS_INTERVAL)) {
+      while (!drill
+          .session()
+          .await(() -> pager.isTraineeNeeded() || hasEnded(drill), NEWS_INTERVAL)) {
         checkInterrupt();
       }
       if (!hasEnded(drill)) {
@@ -92,11 +102,15 @@ final class ShellDrill {
 
   private void work(OpenDrill drill, Pager pager) throws IOException, InterruptedException {
     ConsoleState state = drill.seen().get();
-    ShellEnvironment environment = EngineAdapters.of(state).shellEnvironment(state)
-        .withVariable("LIFEBOAT_CONSOLE", String.valueOf(ProcessHandle.current().pid()))
-        .withVariable(Language.VARIABLE, messages.language().tag());
+    ShellEnvironment environment =
+        EngineAdapters.of(state)
+            .shellEnvironment(state)
+            .withVariable(
+                TerminalClient.CONSOLE_VARIABLE, String.valueOf(ProcessHandle.current().pid()))
+            .withVariable(Language.VARIABLE, messages.language().tag());
     printHeader(drill.session().status(), pager, environment);
-    String mark = messages.get(choice.drill().isOnCall() ? ShellMsg.PROMPT_ON_CALL : ShellMsg.PROMPT_DRILL);
+    String mark =
+        messages.get(choice.drill().isOnCall() ? ShellMsg.PROMPT_ON_CALL : ShellMsg.PROMPT_DRILL);
     try (Tty tty = new Tty(context.terminal());
         UserShell shell = UserShell.start(environment, mark, tty.isInteractive())) {
       if (tty.isInteractive()) {
@@ -104,7 +118,10 @@ final class ShellDrill {
       }
       shell.awaitExit();
       tty.catchInterruptKey();
-      new DrillFinisher(drill.session()).finish(wait -> print(tty.isInteractive() ? Text.of(ShellMsg.SKIPPABLE, wait) : wait), tty::wasInterruptKeyPressed);
+      new DrillFinisher(drill.session())
+          .finish(
+              wait -> print(tty.isInteractive() ? Text.of(ShellMsg.SKIPPABLE, wait) : wait),
+              tty::wasInterruptKeyPressed);
       checkInterrupt();
     }
   }
@@ -117,14 +134,19 @@ final class ShellDrill {
     }
     pager.takeNewTasks().forEach(this::print);
     environment.advice().forEach(this::print);
-    print(Text.of(ShellMsg.HELP, ProgressFormatter.formatTime(Objects.requireNonNull(status.remainingMicros()))));
+    print(
+        Text.of(
+            ShellMsg.HELP,
+            ProgressFormatter.formatTime(Objects.requireNonNull(status.remainingMicros()))));
   }
 
-  private static void announceUntilExit(OpenDrill drill, Pager pager, UserShell shell, Consumer<Text> news) throws InterruptedException {
+  private static void announceUntilExit(
+      OpenDrill drill, Pager pager, UserShell shell, Consumer<Text> news)
+      throws InterruptedException {
     drill.tasks().setOnWait(news);
     while (!shell.awaitExit(NEWS_INTERVAL)) {
       if (hasEnded(drill)) {
-        news.accept(drill.tasks().describeEnd());
+        news.accept(ProgressFormatter.describeState(drill.session().status()));
         news.accept(Text.of(ShellMsg.LEAVE));
         return;
       }
@@ -165,7 +187,13 @@ final class ShellDrill {
   }
 
   private void printStory() {
-    choice.drill().story().in(messages.language()).lines().filter(line -> !line.isBlank()).forEach(out::println);
+    choice
+        .drill()
+        .story()
+        .in(messages.language())
+        .lines()
+        .filter(line -> !line.isBlank())
+        .forEach(out::println);
   }
 
   private void print(Text line) {

@@ -1,17 +1,18 @@
 package io.lifeboat.console.cli.shell;
 
-import java.nio.file.Files;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
+import io.lifeboat.console.cli.common.ShellQuoter;
 import io.lifeboat.console.cli.common.Terminal;
 import java.io.File;
-import io.lifeboat.console.cli.common.ShellQuoter;
-import java.util.ArrayList;
-import java.nio.file.Path;
 import java.io.IOException;
-import java.util.List;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Writes a command {@code lifeboat} that starts the same program as this process. */
 final class LauncherScript {
   private LauncherScript() {}
@@ -19,18 +20,26 @@ final class LauncherScript {
   static void writeTo(Path folder) throws IOException {
     String command = command().stream().map(ShellQuoter::quote).collect(Collectors.joining(" "));
     if (!UserShell.IS_POSIX) {
-      Files.writeString(folder.resolve("lifeboat.cmd"), "@" + command.replace("%", "%%") + " %*\r\n", Terminal.charset(System.getProperty("stdout.encoding", "")));
+      Files.writeString(
+          folder.resolve("lifeboat.cmd"),
+          "@" + command.replace("%", "%%") + " %*\r\n",
+          Terminal.charset(System.getProperty("stdout.encoding", "")));
       return;
     }
     // The user's startup files may change where the launcher finds Java, and Lifeboat its socket.
     StringBuilder script = new StringBuilder("#!/bin/sh\n");
     for (String name : List.of("PATH", "JAVA_HOME", "HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME")) {
       String value = System.getenv(name);
-      script.append(value == null ? "unset " + name : "export " + name + "=" + ShellQuoter.quote(value)).append('\n');
+      script
+          .append(
+              value == null ? "unset " + name : "export " + name + "=" + ShellQuoter.quote(value))
+          .append('\n');
     }
     // With this variable, an installed launcher takes its arguments for those of the JVM.
     script.append("unset _JPACKAGE_LAUNCHER\nexec ").append(command).append(" \"$@\"\n");
-    Files.setPosixFilePermissions(Files.writeString(folder.resolve("lifeboat"), script), PosixFilePermissions.fromString("rwx------"));
+    Files.setPosixFilePermissions(
+        Files.writeString(folder.resolve("lifeboat"), script),
+        PosixFilePermissions.fromString("rwx------"));
   }
 
   private static List<String> command() {
@@ -38,16 +47,30 @@ final class LauncherScript {
     if (installed != null) {
       return List.of(installed);
     }
-    String folder = System.getProperty("lifeboat.launcher");
-    if (folder != null) {
-      return List.of(Path.of(folder, UserShell.IS_POSIX ? "lifeboat" : "lifeboat.cmd").toString());
-    }
+    List<File> classPath =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(entry -> new File(entry).getAbsoluteFile())
+            .toList();
+    File lib = classPath.getFirst().getParentFile();
+    boolean isPortable =
+        lib != null && lib.getName().equals("lib") && new File(lib, "lifeboat.args").isFile();
+    String folder = System.getProperty("lifeboat.launcher", isPortable ? lib + "/.." : null);
+    return folder == null
+        ? javaCommand(classPath)
+        : List.of(Path.of(folder, UserShell.IS_POSIX ? "lifeboat" : "lifeboat.cmd").toString());
+  }
+
+  private static List<String> javaCommand(List<File> entries) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     // An agent or a debugger's port cannot be used twice.
-    ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(flag -> flag.startsWith("--") || flag.startsWith("-D")).forEach(command::add);
-    String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(entry -> new File(entry).getAbsolutePath()).collect(Collectors.joining(File.pathSeparator));
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath, "io.lifeboat.console.Launcher"));
+    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(flag -> flag.startsWith("--") || flag.startsWith("-D"))
+        .forEach(command::add);
+    String classPath =
+        entries.stream().map(File::getPath).collect(Collectors.joining(File.pathSeparator));
+    command.addAll(
+        List.of("-XX:TieredStopAtLevel=1", "-cp", classPath, "io.lifeboat.console.Launcher"));
     return command;
   }
 }

@@ -1,16 +1,17 @@
 package io.lifeboat.console.cli.shell;
 
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import java.io.IOException;
-import io.lifeboat.cluster.storage.datadir.DataDirectory;
-import org.slf4j.Logger;
-import java.time.Duration;
 import io.lifeboat.cluster.process.ChildProcess;
 import io.lifeboat.cluster.process.LineQueue;
-import java.util.concurrent.TimeUnit;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Ends a shell with its jobs and deletes its folder, also when this process is killed. */
 final class ShellReaper {
   private static final Logger log = LoggerFactory.getLogger(ShellReaper.class);
@@ -21,7 +22,8 @@ final class ShellReaper {
    * parent. A daemon such as tmux has left the session, and is spared. If this process was killed,
    * the shell gets no SIGHUP, because it would take the terminal from the outer shell as it exits.
    */
-  private static final String SCRIPT = """
+  private static final String SCRIPT =
+      """
       exec 2>/dev/null
       trap '' HUP INT QUIT TERM TSTP PIPE
       folder=$1 shell= gently=
@@ -64,9 +66,13 @@ final class ShellReaper {
 
   ShellReaper(Path folder) throws IOException {
     this.folder = folder;
-    script = UserShell.IS_POSIX
-        ? new ChildProcess("shell-reaper", List.of(UserShell.SH, "-c", SCRIPT, "lifeboat-reaper", folder.toString()), _ -> {})
-        : null;
+    script =
+        UserShell.IS_POSIX
+            ? new ChildProcess(
+                "shell-reaper",
+                List.of(UserShell.SH, "-c", SCRIPT, "lifeboat-reaper", folder.toString()),
+                _ -> {})
+            : null;
   }
 
   Process start(ProcessBuilder builder) throws IOException {
@@ -87,7 +93,11 @@ final class ShellReaper {
       script.input().send("CLOSE");
       script.input().close();
       // An interrupt must not cut the cleanup short.
-      script.onExit().thenRun(() -> {}).completeOnTimeout(null, LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+      script
+          .onExit()
+          .thenRun(() -> {})
+          .completeOnTimeout(null, LIMIT.toSeconds(), TimeUnit.SECONDS)
+          .join();
       return;
     }
     if (shell != null) {

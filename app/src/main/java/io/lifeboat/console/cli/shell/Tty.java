@@ -1,20 +1,21 @@
 package io.lifeboat.console.cli.shell;
 
-import java.util.Optional;
-import io.lifeboat.console.cli.common.ShellQuoter;
-import org.slf4j.LoggerFactory;
-import java.util.ArrayList;
-import io.lifeboat.console.cli.common.TerminalWriter;
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.lifeboat.console.application.text.Columns;
-import org.jspecify.annotations.Nullable;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import org.slf4j.Logger;
-import java.io.PrintWriter;
-import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.cli.common.ShellQuoter;
+import io.lifeboat.console.cli.common.Terminal;
+import io.lifeboat.console.cli.common.TerminalWriter;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** The terminal device that this process shares with a shell. */
 public final class Tty implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Tty.class);
@@ -33,7 +34,8 @@ public final class Tty implements AutoCloseable {
   public Tty(Terminal terminal) {
     this.terminal = terminal;
     // A shell is interactive by this test, also if its output goes to a pipe.
-    isInteractive = UserShell.IS_POSIX ? run("test -t 0 && test -t 2").isPresent() : terminal.isInteractive();
+    isInteractive =
+        UserShell.IS_POSIX ? run("test -t 0 && test -t 2").isPresent() : terminal.isInteractive();
     if (isInteractive && !UserShell.IS_POSIX) {
       InterruptSignal.handle(() -> wasPressed.set(true));
     }
@@ -58,10 +60,15 @@ public final class Tty implements AutoCloseable {
 
   /** 0 if the cursor cannot be moved. */
   private int columns() {
-    if (!UserShell.IS_POSIX || !terminal.isInteractive() || System.getenv().getOrDefault("TERM", "dumb").equals("dumb")) {
+    if (!UserShell.IS_POSIX
+        || !terminal.isInteractive()
+        || System.getenv().getOrDefault("TERM", "dumb").equals("dumb")) {
       return 0;
     }
-    return run("stty size 2>/dev/null").filter(size -> size.matches("\\d+ \\d{1,5}")).map(size -> Integer.parseInt(size.substring(size.indexOf(' ') + 1))).orElse(0);
+    return run("stty size 2>/dev/null")
+        .filter(size -> size.matches("\\d+ \\d{1,5}"))
+        .map(size -> Integer.parseInt(size.substring(size.indexOf(' ') + 1)))
+        .orElse(0);
   }
 
   private static List<String> wrap(String text, int columns) {
@@ -113,9 +120,15 @@ public final class Tty implements AutoCloseable {
   /** The output of a command that reads this terminal; empty if it fails. */
   private static Optional<String> run(String command) {
     try {
-      Process process = new ProcessBuilder(UserShell.SH, "-c", command).inheritIO().redirectOutput(ProcessBuilder.Redirect.PIPE).start();
+      Process process =
+          new ProcessBuilder(UserShell.SH, "-c", command)
+              .inheritIO()
+              .redirectOutput(ProcessBuilder.Redirect.PIPE)
+              .start();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return process.onExit().join().exitValue() == 0 ? Optional.of(output.strip()) : Optional.empty();
+      return process.onExit().join().exitValue() == 0
+          ? Optional.of(output.strip())
+          : Optional.empty();
     } catch (IOException e) {
       log.debug("{} has failed", command, e);
       return Optional.empty();

@@ -1,13 +1,14 @@
 package io.lifeboat.console.cli.shell;
 
-import java.io.File;
 import io.lifeboat.console.application.engine.ShellEnvironment;
+import io.lifeboat.console.application.settings.UserDirectories;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.nio.file.Files;
-import io.lifeboat.console.application.settings.UserDirectories;
 import java.util.List;
+
 /** The user's shell as a child process. Neither it nor its jobs outlive this process. */
 public final class UserShell implements AutoCloseable {
   static final boolean IS_POSIX = File.separatorChar == '/';
@@ -32,7 +33,8 @@ public final class UserShell implements AutoCloseable {
    *
    * @param mark precedes the user's prompt
    */
-  public static UserShell start(ShellEnvironment environment, String mark, boolean isInteractive) throws IOException {
+  public static UserShell start(ShellEnvironment environment, String mark, boolean isInteractive)
+      throws IOException {
     // Some systems run no program from their temporary directory.
     Path folder = Files.createTempDirectory(UserDirectories.ofCurrentUser().data(), "shell-");
     ShellReaper reaper = new ShellReaper(folder);

@@ -1,17 +1,19 @@
 package io.lifeboat.cluster.engine.etcd;
 
-import java.nio.file.Files;
-import java.util.regex.Pattern;
 import io.lifeboat.cluster.command.Explanation;
-import java.nio.file.Path;
-import java.io.IOException;
 import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
 /** Says how to get etcd on a system. */
 final class InstallAdvice {
   private static final Pattern DEBIAN = Pattern.compile("(?m)^ID(_LIKE)?=.*\\b(debian|ubuntu)\\b");
 
   /** Their package is older than 3.4. */
-  private static final Pattern OLD_DEBIAN = Pattern.compile("CODENAME=\"?(buster|bullseye|focal|jammy)");
+  private static final Pattern OLD_DEBIAN =
+      Pattern.compile("CODENAME=\"?(buster|bullseye|focal|jammy)");
 
   /** The systems that derive from Fedora have no package. */
   private static final Pattern FEDORA = Pattern.compile("(?m)^ID=\"?fedora");

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.engine.etcd;
 
-import io.lifeboat.cluster.text.ExplainedIOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

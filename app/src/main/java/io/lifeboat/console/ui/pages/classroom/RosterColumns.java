@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.pages.classroom;
 
-import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.application.classroom.ClassFormatter;
 import io.lifeboat.console.application.classroom.ClassPlan;
 import io.lifeboat.console.application.classroom.ClassRow;
@@ -10,9 +9,9 @@ import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.pages.classroom.RosterTable.Column;
-import io.lifeboat.console.ui.pages.drills.DrillPanel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +54,8 @@ final class RosterColumns {
             ClassMsg.COLUMN_TIME,
             60,
             FIGURE,
-            row -> started(row).map(now -> ProgressFormatter.formatTime(now.seconds() * 1_000_000L))),
+            row ->
+                started(row).map(now -> ProgressFormatter.formatTime(now.seconds() * 1_000_000L))),
         column(ClassMsg.COLUMN_SCORE, 85, FIGURE, row -> ClassFormatter.score(row).map(i18n::text)),
         column(
             ClassMsg.COLUMN_HINTS,

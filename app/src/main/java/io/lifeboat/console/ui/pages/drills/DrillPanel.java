@@ -1,10 +1,8 @@
 package io.lifeboat.console.ui.pages.drills;
 
-import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
@@ -13,6 +11,7 @@ import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.drill.play.DrillStatus.Phase;
+import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.application.training.drill.play.Workplace;
 import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.Diagnosis;
@@ -42,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  * does not reveal the faults.
  */
 public final class DrillPanel extends BorderPane {
-
 
   /** The heights, in font sizes, that leave room for a task next to the checklist's details. */
   private static final double HEIGHT_FOR_ALL_DETAILS = 34;

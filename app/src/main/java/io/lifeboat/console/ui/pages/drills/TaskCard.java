@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.pages.drills;
 
-import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.play.DrillController;
+import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
 import io.lifeboat.console.ui.kit.control.ActionButton;
@@ -78,5 +78,4 @@ final class TaskCard extends VBox {
     Labels.setShown(hint, more && !confirmation.isVisible());
     setAccessibleText(String.join(" ", cue.getText(), missing.getText(), stage.getText()));
   }
-
 }

@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.training.drill.debrief;
 
-import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
@@ -9,6 +8,7 @@ import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.OnCallMsg;
+import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
@@ -49,7 +49,9 @@ public final class DrillFormatter {
   /** The verdict with the points. */
   public static Text outcome(DrillScore score) {
     Text total = Text.of(DrillMsg.DEBRIEF_TOTAL, score.points(), score.of(), score.percent());
-    return score.passed() ? Text.of(ShellMsg.PASSED, total) : Text.of(ShellMsg.FAILED, verdict(score), total);
+    return score.passed()
+        ? Text.of(ShellMsg.PASSED, total)
+        : Text.of(ShellMsg.FAILED, verdict(score), total);
   }
 
   private static Text passOrFail(DrillScore score) {

@@ -1,8 +1,5 @@
 package io.lifeboat.console.application.training.drill.play;
 
-import java.util.function.BooleanSupplier;
-import java.time.Duration;
-import io.lifeboat.cluster.concurrent.ChangeSignal;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
@@ -13,6 +10,7 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.concurrent.ChangeSignal;
 import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -37,6 +35,7 @@ import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -49,6 +48,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -191,7 +191,9 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     onChange = listener;
   }
 
-  /** Waits for a condition, which is tested at every tick. False after the limit or an interrupt. */
+  /**
+   * Waits for a condition, which is tested at every tick. False after the limit or an interrupt.
+   */
   public boolean await(BooleanSupplier condition, Duration limit) {
     changes.await(condition, limit);
     return condition.getAsBoolean();

@@ -1,17 +1,18 @@
 package io.lifeboat.console.application.training.drill.task;
 
-import java.time.Duration;
-import java.util.stream.Stream;
-import io.lifeboat.console.application.training.drill.play.DrillSession;
 import io.lifeboat.console.application.text.ShellMsg;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import java.util.function.BooleanSupplier;
-import io.lifeboat.console.application.training.drill.file.Standard;
-import io.lifeboat.console.application.training.drill.score.Checklist;
-import io.lifeboat.console.application.training.drill.score.OtherTeam;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.file.Standard;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
+import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import io.lifeboat.console.application.training.drill.score.OtherTeam;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Ends a drill from a terminal. There, the end may follow the last repair at once, while a goal
  * must hold for some seconds.
@@ -28,7 +29,9 @@ public record DrillFinisher(DrillSession session) {
   /** How long the team that a diagnosis has called still needs. */
   long teamSeconds() {
     DrillProgress progress = running();
-    return progress == null ? 0 : Math.ceilDiv(OtherTeam.remainingMicros(progress).orElse(0), 1_000_000);
+    return progress == null
+        ? 0
+        : Math.ceilDiv(OtherTeam.remainingMicros(progress).orElse(0), 1_000_000);
   }
 
   /**
@@ -45,7 +48,9 @@ public record DrillFinisher(DrillSession session) {
       session.await(() -> teamSeconds() == 0 || skip.getAsBoolean(), RECOVERY.plusSeconds(team));
     }
     if (!isSettled() && !skip.getAsBoolean()) {
-      Duration limit = RECOVERY.plusMillis(Math.min(MAX_HELD_MS, pendingGoals().mapToLong(Standard.Timed::heldMs).sum()));
+      Duration limit =
+          RECOVERY.plusMillis(
+              Math.min(MAX_HELD_MS, pendingGoals().mapToLong(Standard.Timed::heldMs).sum()));
       news.accept(Text.of(ShellMsg.SETTLING, limit.toSeconds()));
       session.await(() -> isSettled() || skip.getAsBoolean(), limit);
     }
@@ -59,7 +64,12 @@ public record DrillFinisher(DrillSession session) {
     DrillProgress progress = running();
     return progress == null
         || (pendingGoals().findAny().isEmpty()
-            && Checklist.of(progress).unmet().allMatch(item -> item.kind() == Checklist.Kind.CAUSE || item.state() == Checklist.State.FAILED));
+            && Checklist.of(progress)
+                .unmet()
+                .allMatch(
+                    item ->
+                        item.kind() == Checklist.Kind.CAUSE
+                            || item.state() == Checklist.State.FAILED));
   }
 
   /** The goals that the cluster may reach without the trainee. */
@@ -70,7 +80,8 @@ public record DrillFinisher(DrillSession session) {
         .map(task -> task.task().standard())
         .filter(Standard.Timed.class::isInstance)
         .map(Standard.Timed.class::cast)
-        .filter(goal -> !(goal instanceof Standard.Acknowledge || goal instanceof Standard.Diagnose));
+        .filter(
+            goal -> !(goal instanceof Standard.Acknowledge || goal instanceof Standard.Diagnose));
   }
 
   private @Nullable DrillProgress running() {

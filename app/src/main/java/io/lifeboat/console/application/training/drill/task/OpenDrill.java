@@ -1,12 +1,13 @@
 package io.lifeboat.console.application.training.drill.task;
 
-import io.lifeboat.console.application.training.drill.debrief.Debrief;
-import java.util.function.Supplier;
-import io.lifeboat.console.application.training.drill.play.DrillSession;
-import org.jspecify.annotations.Nullable;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.training.drill.debrief.Debrief;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A drill whose cluster has started without a window.
  *
@@ -14,4 +15,9 @@ import java.util.concurrent.CompletableFuture;
  * @param debrief completes when the drill has ended with a score
  * @param recording null if the run is not recorded
  */
-public record OpenDrill(DrillSession session, TaskService tasks, Supplier<ConsoleState> seen, CompletableFuture<Debrief> debrief, @Nullable Path recording) {}
+public record OpenDrill(
+    DrillSession session,
+    TaskService tasks,
+    Supplier<ConsoleState> seen,
+    CompletableFuture<Debrief> debrief,
+    @Nullable Path recording) {}

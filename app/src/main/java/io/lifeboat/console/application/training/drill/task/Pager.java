@@ -1,22 +1,23 @@
 package io.lifeboat.console.application.training.drill.task;
 
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.ConsoleState;
-import java.util.ArrayList;
-import java.util.Set;
-import io.lifeboat.console.application.text.Text;
-import java.util.function.Supplier;
-import io.lifeboat.console.application.text.ShellMsg;
-import io.lifeboat.console.application.training.drill.file.Standard;
-import java.util.Comparator;
-import io.lifeboat.console.application.training.drill.play.Workplace;
-import io.lifeboat.console.application.training.drill.play.DrillStatus;
-import io.lifeboat.console.application.training.drill.score.TaskState;
-import io.lifeboat.console.application.training.drill.play.DrillSession;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.text.ShellMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.file.Standard;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
+import io.lifeboat.console.application.training.drill.play.DrillStatus;
+import io.lifeboat.console.application.training.drill.play.Workplace;
+import io.lifeboat.console.application.training.drill.score.TaskState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
 /** Decides which alarms page a trainee, and what is new since the trainee was last notified. */
 public final class Pager {
   /** How long an alert may take before the customer's complaint comes alone. */
@@ -62,7 +63,8 @@ public final class Pager {
         || status.tasks().stream()
             .filter(task -> task.task().standard() instanceof Standard.Timed)
             .map(TaskState::givenMicros)
-            .anyMatch(given -> given != null && (!isOnCall || status.nowMicros() - given >= PAGE_MICROS));
+            .anyMatch(
+                given -> given != null && (!isOnCall || status.nowMicros() - given >= PAGE_MICROS));
   }
 
   /** An alarm that comes and goes pages again only after it was acknowledged. */
@@ -70,7 +72,10 @@ public final class Pager {
     List<AlarmLine> waiting = unacknowledged();
     Set<AlarmKey> known = announcedPages;
     announcedPages = waiting.stream().map(AlarmLine::key).collect(Collectors.toSet());
-    return waiting.stream().filter(line -> !known.contains(line.key())).map(Pager::describe).toList();
+    return waiting.stream()
+        .filter(line -> !known.contains(line.key()))
+        .map(Pager::describe)
+        .toList();
   }
 
   public List<Text> takeNewTasks() {

@@ -1,40 +1,40 @@
 package io.lifeboat.console.application.training.drill.task;
 
 import io.lifeboat.cluster.Cluster;
-import java.util.stream.Collectors;
-import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.state.ConsoleState;
-import java.util.function.Predicate;
-import java.util.Set;
-import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.score.DrillScore;
-import io.lifeboat.console.application.training.drill.file.DrillTask;
-import java.util.TreeSet;
-import java.util.function.Supplier;
-import java.util.Collections;
-import io.lifeboat.console.application.text.Columns;
-import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.text.ShellMsg;
-import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
-import java.time.Duration;
-import io.lifeboat.console.application.terminal.TerminalReply;
-import io.lifeboat.console.application.training.drill.play.DrillStatus;
-import java.util.function.Consumer;
-import io.lifeboat.console.application.text.Messages;
-import java.util.concurrent.CompletableFuture;
-import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
-import io.lifeboat.console.application.training.drill.score.TaskState;
-import java.util.Locale;
-import io.lifeboat.cluster.text.PlainLine;
-import io.lifeboat.console.application.training.drill.play.DrillSession;
-import io.lifeboat.console.application.state.alarm.AlarmLine;
-import java.util.stream.IntStream;
 import io.lifeboat.cluster.command.Outcome;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
-import io.lifeboat.console.application.text.TerminalMsg;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.terminal.TerminalReply;
 import io.lifeboat.console.application.terminal.TerminalReply.Result;
+import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.ShellMsg;
+import io.lifeboat.console.application.text.TerminalMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
+import io.lifeboat.console.application.training.drill.file.DrillTask;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
+import io.lifeboat.console.application.training.drill.play.DrillStatus;
+import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.TaskState;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Answers {@code lifeboat task}, with the same calls as the window's buttons. */
 public final class TaskService {
@@ -73,7 +73,9 @@ public final class TaskService {
       if (session.status().choices().isEmpty()) {
         return TerminalReply.of(Result.REFUSED, messages.get(ShellMsg.NO_DIAGNOSIS));
       }
-      return rest.isEmpty() ? listChoices(messages) : whileRunning(messages, () -> diagnose(rest, messages));
+      return rest.isEmpty()
+          ? listChoices(messages)
+          : whileRunning(messages, () -> diagnose(rest, messages));
     }
     if (action.equals("finish") && (rest.isEmpty() || rest.equalsIgnoreCase("now"))) {
       // A script cannot know whether the drill has just ended by itself.
@@ -94,7 +96,8 @@ public final class TaskService {
   private TerminalReply whileRunning(Messages messages, Supplier<TerminalReply> action) {
     DrillStatus status = session.status();
     if (status.phase() != DrillStatus.Phase.RUNNING) {
-      return TerminalReply.of(Result.REFUSED, messages.format(ProgressFormatter.describeState(status)));
+      return TerminalReply.of(
+          Result.REFUSED, messages.format(ProgressFormatter.describeState(status)));
     }
     return session.clock().isHeld() || (session.reducer().isHeld() && !session.clock().isPaused())
         ? TerminalReply.of(Result.REFUSED, messages.get(TerminalMsg.ON_HOLD))
@@ -104,46 +107,73 @@ public final class TaskService {
   private TerminalReply acknowledge(Messages messages) {
     List<AlarmLine> waiting = pager.unacknowledged();
     // A drill may also ask to acknowledge an alarm that is no page.
-    CompletableFuture<Outcome> outcome = cluster.submit(new AlarmAction.AcknowledgeAll().toLogbookCommand()).outcome().toCompletableFuture();
-    if (!session.await(() -> outcome.isDone() && Collections.disjoint(waiting, pager.unacknowledged()), CONFIRM_LIMIT)) {
+    CompletableFuture<Outcome> outcome =
+        cluster
+            .submit(new AlarmAction.AcknowledgeAll().toLogbookCommand())
+            .outcome()
+            .toCompletableFuture();
+    if (!session.await(
+        () -> outcome.isDone() && Collections.disjoint(waiting, pager.unacknowledged()),
+        CONFIRM_LIMIT)) {
       return notConfirmed(messages);
     }
-    return done(messages, waiting.isEmpty() ? List.of(Text.of(ShellMsg.NO_PAGE)) : waiting.stream().map(page -> Text.of(ShellMsg.ACKNOWLEDGED, page.title())).toList());
+    return done(
+        messages,
+        waiting.isEmpty()
+            ? List.of(Text.of(ShellMsg.NO_PAGE))
+            : waiting.stream().map(page -> Text.of(ShellMsg.ACKNOWLEDGED, page.title())).toList());
   }
 
   private synchronized TerminalReply takeHint(String number, Messages messages) {
     List<TaskState> tasks = TaskSheet.numbered(session.status());
     if (!number.isEmpty()) {
       if (!number.matches("[1-9]\\d?") || Integer.parseInt(number) > tasks.size()) {
-        return TerminalReply.of(Result.MISTAKE, messages.get(ShellMsg.NO_SUCH_TASK, PlainLine.abbreviate(number)));
+        return TerminalReply.of(
+            Result.MISTAKE, messages.get(ShellMsg.NO_SUCH_TASK, PlainLine.abbreviate(number)));
       }
       tasks = List.of(tasks.get(Integer.parseInt(number) - 1));
     }
-    TaskState chosen = tasks.stream().filter(TaskSheet::hasHint).min(TaskState.URGENT_FIRST).orElse(null);
+    TaskState chosen =
+        tasks.stream().filter(TaskSheet::hasHint).min(TaskState.URGENT_FIRST).orElse(null);
     if (chosen == null) {
-      return TerminalReply.of(Result.REFUSED, number.isEmpty() ? messages.get(ShellMsg.NO_HINT) : messages.get(ShellMsg.NO_HINT_FOR, number));
+      return TerminalReply.of(
+          Result.REFUSED,
+          number.isEmpty()
+              ? messages.get(ShellMsg.NO_HINT)
+              : messages.get(ShellMsg.NO_HINT_FOR, number));
     }
     session.takeHint(chosen.task().id());
-    Predicate<TaskState> isPaid = task -> task.task().id().equals(chosen.task().id()) && task.hints() > chosen.hints();
+    Predicate<TaskState> isPaid =
+        task -> task.task().id().equals(chosen.task().id()) && task.hints() > chosen.hints();
     DrillTask.Hint hint = chosen.task().hints().get(chosen.hints());
     return session.await(() -> session.status().tasks().stream().anyMatch(isPaid), CONFIRM_LIMIT)
-        ? done(messages, List.of(Text.of(DrillMsg.LESSON_LINE, Text.of(DrillMsg.HINT, hint.cost()), hint.words())))
+        ? done(
+            messages,
+            List.of(
+                Text.of(DrillMsg.LESSON_LINE, Text.of(DrillMsg.HINT, hint.cost()), hint.words())))
         : notConfirmed(messages);
   }
 
   private TerminalReply listChoices(Messages messages) {
-    List<List<String>> rows = session.status().choices().stream().map(kind -> List.of(TypedDiagnosis.synopsis(kind), messages.get(kind.label()))).toList();
+    List<List<String>> rows =
+        session.status().choices().stream()
+            .map(kind -> List.of(TypedDiagnosis.synopsis(kind), messages.get(kind.label())))
+            .toList();
     return TerminalReply.done(
-        Columns.formatTable(rows, _ -> false).stream().map(String::stripTrailing).collect(Collectors.joining("\n", messages.get(ShellMsg.CHOICES) + "\n", "")));
+        Columns.formatTable(rows, _ -> false).stream()
+            .map(String::stripTrailing)
+            .collect(Collectors.joining("\n", messages.get(ShellMsg.CHOICES) + "\n", "")));
   }
 
   private TerminalReply diagnose(String typed, Messages messages) {
     DrillStatus status = session.status();
     // The trainee may have replaced the faulty member before naming it.
     Set<NodeId> nodes = new TreeSet<>(status.nodes());
-    IntStream.rangeClosed(1, session.drill().initialCluster().nodes()).forEach(number -> nodes.add(new NodeId("n" + number)));
+    IntStream.rangeClosed(1, session.drill().initialCluster().nodes())
+        .forEach(number -> nodes.add(new NodeId("n" + number)));
     return switch (TypedDiagnosis.parse(typed, status.choices(), List.copyOf(nodes))) {
-      case TypedDiagnosis.Invalid(Text reason) -> TerminalReply.of(Result.MISTAKE, messages.format(reason));
+      case TypedDiagnosis.Invalid(Text reason) ->
+          TerminalReply.of(Result.MISTAKE, messages.format(reason));
       case TypedDiagnosis.Valid valid -> submit(valid, messages);
     };
   }
@@ -172,11 +202,16 @@ public final class TaskService {
       return notConfirmed(messages);
     }
     long waited = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
-    return done(messages, now || waited == 0 ? List.of(describeEnd()) : List.of(Text.of(ShellMsg.SETTLED, waited), describeEnd()));
+    return done(
+        messages,
+        now || waited == 0
+            ? List.of(describeEnd())
+            : List.of(Text.of(ShellMsg.SETTLED, waited), describeEnd()));
   }
 
   private static TerminalReply done(Messages messages, List<Text> lines) {
-    return TerminalReply.done(lines.stream().map(messages::format).collect(Collectors.joining("\n")));
+    return TerminalReply.done(
+        lines.stream().map(messages::format).collect(Collectors.joining("\n")));
   }
 
   private static TerminalReply notConfirmed(Messages messages) {

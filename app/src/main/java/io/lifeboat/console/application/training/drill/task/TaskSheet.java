@@ -1,22 +1,23 @@
 package io.lifeboat.console.application.training.drill.task;
 
-import java.util.Optional;
-import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.application.training.drill.score.DrillScore;
-import io.lifeboat.console.application.training.drill.file.DrillTask;
-import io.lifeboat.console.application.text.ShellMsg;
-import java.util.Comparator;
-import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
-import io.lifeboat.console.application.training.drill.play.DrillStatus;
-import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
-import io.lifeboat.console.application.training.drill.score.TaskState;
-import java.util.StringJoiner;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.ShellMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
+import io.lifeboat.console.application.training.drill.file.DrillTask;
+import io.lifeboat.console.application.training.drill.play.DrillStatus;
+import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
+import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.TaskState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
+
 /** The text of {@code lifeboat task}. It knows only what the trainee may see. */
 final class TaskSheet {
   private static final String DETAIL = "     ";
@@ -42,7 +43,9 @@ final class TaskSheet {
   /** In the order in which they were given, because a gap in the numbers would reveal a task. */
   static List<TaskState> numbered(DrillStatus status) {
     return status.tasks().stream()
-        .sorted(Comparator.comparingLong(task -> Objects.requireNonNullElse(task.givenMicros(), Long.MAX_VALUE)))
+        .sorted(
+            Comparator.comparingLong(
+                task -> Objects.requireNonNullElse(task.givenMicros(), Long.MAX_VALUE)))
         .toList();
   }
 
@@ -81,7 +84,9 @@ final class TaskSheet {
     if (missing != null) {
       add(DETAIL, Text.of(DrillMsg.MISSING, missing));
     }
-    task.hints().subList(0, state.hints()).forEach(hint -> add(DETAIL, Text.of(ShellMsg.HINT, hint.words())));
+    task.hints()
+        .subList(0, state.hints())
+        .forEach(hint -> add(DETAIL, Text.of(ShellMsg.HINT, hint.words())));
     if (hasHint(state)) {
       Text price = Text.of(DrillMsg.HINT, task.hints().get(state.hints()).cost());
       add(DETAIL, Text.of(ShellMsg.HINT_OFFER, price, number));

@@ -1,19 +1,20 @@
 package io.lifeboat.console.application.training.drill.task;
 
-import java.util.Map;
-import java.util.LinkedHashSet;
-import io.lifeboat.cluster.text.PlainLine;
-import java.util.Locale;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.text.ShellMsg;
+import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.text.ShellMsg;
+import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import io.lifeboat.cluster.text.KeywordMatcher;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import io.lifeboat.console.application.text.Text;
+
 /** The words after {@code lifeboat task answer}. */
 sealed interface TypedDiagnosis {
   record Valid(MalfunctionKind kind, List<NodeId> nodes) implements TypedDiagnosis {}
@@ -60,6 +61,8 @@ sealed interface TypedDiagnosis {
   }
 
   private static List<String> split(String text) {
-    return Stream.of(text.toLowerCase(Locale.ROOT).split("[^\\p{L}\\p{N}]+")).filter(word -> !word.isEmpty()).toList();
+    return Stream.of(text.toLowerCase(Locale.ROOT).split("[^\\p{L}\\p{N}]+"))
+        .filter(word -> !word.isEmpty())
+        .toList();
   }
 }
