@@ -19,6 +19,7 @@ import io.lifeboat.console.bootstrap.ConsoleApplication;
 import io.lifeboat.console.bootstrap.GalleryApplication;
 import io.lifeboat.console.bootstrap.GraphicsCard;
 import io.lifeboat.console.bootstrap.HeadlessConsole;
+import io.lifeboat.console.bootstrap.HeadlessDrill;
 import io.lifeboat.console.bootstrap.IdleBenchmark;
 import io.lifeboat.console.bootstrap.LogFiles;
 import io.lifeboat.console.bootstrap.RecordingApplication;
@@ -126,6 +127,12 @@ public final class Launcher {
           new HeadlessConsole(serve.http(), serve.news(), serve.problems())
               .run(new EmbeddedCluster(clusterConfig(options)), recordings, directories.data());
       return ran ? ExitCode.INTERRUPTED : ExitCode.NOT_STARTED;
+    }
+    if (options.start() instanceof ConsoleOptions.InShell shell) {
+      return new HeadlessDrill(
+              startupOptions(options), recordings, directories.data(), shell.problems())
+          .run(shell.player())
+          .orElse(ExitCode.NOT_STARTED);
     }
     ConsoleApplication console = createConsole(options, directories.preferences(), recordings);
     if (options.start() instanceof JoinClass join) {

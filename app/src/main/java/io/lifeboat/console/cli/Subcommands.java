@@ -22,6 +22,7 @@ import io.lifeboat.console.cli.installation.ManualCommand;
 import io.lifeboat.console.cli.installation.SmokeCommand;
 import io.lifeboat.console.cli.lab.LabCommands;
 import io.lifeboat.console.cli.live.LiveCommands;
+import io.lifeboat.console.cli.live.TaskCommand;
 import io.lifeboat.console.cli.policy.PolicyCommands;
 import io.lifeboat.console.cli.recording.CheckHistoryCommand;
 import io.lifeboat.console.cli.recording.RecordingCommands;
@@ -68,6 +69,7 @@ final class Subcommands {
               CliMsg.GROUP_LIVE,
               List.of(
                   new Entry("status", CliMsg.SUMMARY_STATUS, LiveCommands.Status::new),
+                  new Entry("task", CliMsg.SUMMARY_TASK, TaskCommand::new),
                   new Entry("put", CliMsg.SUMMARY_PUT, LiveCommands.Put::new),
                   new Entry("get", CliMsg.SUMMARY_GET, LiveCommands.Get::new),
                   new Entry("do", CliMsg.SUMMARY_DO, LiveCommands.Do::new))),

@@ -11,10 +11,12 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.task.OpenDrill;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +73,14 @@ public record ConsoleOptions(
   /** A drill and its random seed. */
   public record DrillChoice(Drill drill, long seed) implements Start {}
 
+  /**
+   * A drill without a window.
+   *
+   * @param player plays it and returns the exit code
+   */
+  public record InShell(DrillChoice drill, ToIntFunction<OpenDrill> player, Consumer<Text> problems)
+      implements Start {}
+
   /** A window for an instructor and one for a trainee, with a drill or without. */
   public record Exercise(@Nullable DrillChoice drill) implements Start {}
 
@@ -123,6 +133,7 @@ public record ConsoleOptions(
   public @Nullable DrillChoice drill() {
     return switch (start) {
       case DrillChoice drill -> drill;
+      case InShell shell -> shell.drill();
       case Exercise exercise -> exercise.drill();
       default -> null;
     };

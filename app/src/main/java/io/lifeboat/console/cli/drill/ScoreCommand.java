@@ -2,30 +2,18 @@ package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.text.JsonMappers;
-import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.files.OutputFormat;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.results.ScoreFormat;
 import io.lifeboat.console.application.results.ScoreTable;
-import io.lifeboat.console.application.state.clients.ServiceMark;
-import io.lifeboat.console.application.text.ChecklistMsg;
-import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.text.ElapsedTimeFormatter;
-import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
-import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.debrief.DrillResult;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
-import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.score.Checklist;
-import io.lifeboat.console.application.training.drill.score.DrillScore;
-import io.lifeboat.console.application.training.drill.trainee.TraineeNames;
-import io.lifeboat.console.application.training.incident.OriginalTimes;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -43,7 +31,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -137,9 +124,9 @@ public final class ScoreCommand extends BaseCommand {
           terminal, messages.get(isVoid ? DrillMsg.END_NO_FAULT : CliMsg.SCORE_NO_DRILL, file));
       return ExitCode.NOT_KNOWN;
     }
-    print(
-        console,
-        Debrief.of(recorded.reducer(), Objects.requireNonNull(recorded.reducer().progress())));
+    new DebriefPrinter(console, messages.forEngine(recorded.reducer().actualState().run().engine()))
+        .printScore(
+            Debrief.of(recorded.reducer(), Objects.requireNonNull(recorded.reducer().progress())));
     if (result.missing() > 0) {
       console.println(messages.get(CliMsg.SCORE_MISSING, result.missing()));
     }
@@ -157,77 +144,5 @@ public final class ScoreCommand extends BaseCommand {
     } catch (IOException e) {
       throw UserErrorException.cannotRead(file, e);
     }
-  }
-
-  private void print(PrintWriter console, Debrief debrief) {
-    Drill drill = debrief.drill();
-    DrillScore score = debrief.score();
-    console.println(
-        messages.get(
-            ResultMsg.SCORE_HEAD,
-            PlainLine.of(drill.title().in(messages.language())),
-            score.drill(),
-            String.valueOf(score.seed())));
-    TraineeNames.caption(score.attendance()).map(messages::format).ifPresent(console::println);
-    console.println(messages.format(DrillFormatter.endReason(score.end())));
-    console.println();
-    printChecklist(console, score.checklist());
-    printClients(console, debrief);
-    List<List<String>> rows = new ArrayList<>();
-    for (DrillScore.Line line : score.lines()) {
-      String of = line.of() == 0 ? "" : messages.get(CliMsg.SCORE_OF, line.of());
-      rows.add(List.of(messages.format(DrillFormatter.lineTitle(line)), points(line), of));
-    }
-    rows.add(
-        List.of(
-            messages.get(CliMsg.SCORE_TOTAL),
-            String.valueOf(score.points()),
-            messages.get(CliMsg.SCORE_OF, score.of())));
-    List<String> table = Columns.formatTable(rows);
-    for (int i = 0; i < score.lines().size(); i++) {
-      console.println(table.get(i) + "   " + messages.format(score.lines().get(i).why()));
-    }
-    console.println(
-        table.getLast() + "   " + messages.get(ResultMsg.SCORE_PERCENT, score.percent()));
-    console.println(messages.format(DrillFormatter.verdict(score)));
-    Optional.ofNullable(debrief.reasons().decision())
-        .map(messages::format)
-        .ifPresent(console::println);
-    console.println();
-    if (!debrief.reasons().evidence().isEmpty()) {
-      console.println(messages.get(EvidenceMsg.HEADING));
-      debrief.reasons().evidence().forEach(line -> printIndented(console, messages.format(line)));
-      debrief.reasons().transcript().forEach(line -> console.println("    " + PlainLine.of(line)));
-      console.println();
-    }
-    OriginalTimes.withComparison(drill, score.times())
-        .forEach(line -> console.println("  " + messages.format(line)));
-  }
-
-  private void printChecklist(PrintWriter console, Checklist checklist) {
-    console.println(messages.get(ChecklistMsg.HEADING));
-    checklist.items().forEach(item -> printIndented(console, messages.format(item.describe())));
-    console.println();
-  }
-
-  private void printClients(PrintWriter console, Debrief debrief) {
-    if (debrief.account().isEmpty()) {
-      return;
-    }
-    console.println(messages.get(DrillMsg.BAND_CLIENTS));
-    debrief.account().forEach(line -> printIndented(console, messages.format(line)));
-    for (ServiceMark mark : debrief.chartMarks()) {
-      String time = ElapsedTimeFormatter.minutes(debrief.elapsedMicros(mark.atMicros()));
-      printIndented(console, time + "  " + messages.format(mark.label()));
-    }
-    console.println();
-  }
-
-  private static void printIndented(PrintWriter console, String line) {
-    console.println("  " + PlainLine.of(line));
-  }
-
-  private static String points(DrillScore.Line line) {
-    return line.points() > 0 ? "+" + line.points() : String.valueOf(line.points());
   }
 }

@@ -5,6 +5,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
+import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.ui.kit.control.ActionButton;
@@ -95,7 +96,7 @@ public final class DrillFrame extends HBox {
             : status.remainingMicros();
     title.setText(
         status == null ? i18n.text(DrillMsg.NO_DRILL) : status.title().in(i18n.language()));
-    clock.setText(left == null ? "" : DrillPanel.formatTime(left));
+    clock.setText(left == null ? "" : ProgressFormatter.formatTime(left));
     task.setText(status == null ? "" : currentTask(status));
     wholeTask.setText(task.getText());
     points.setText(status == null ? "" : i18n.text(DrillMsg.FRAME_POINTS, status.points()));
@@ -114,7 +115,7 @@ public final class DrillFrame extends HBox {
     if (status.phase() != DrillStatus.Phase.RUNNING) {
       DrillScore score = status.score();
       return i18n.text(
-          score == null ? DrillPanel.describeState(status) : DrillFormatter.verdict(score));
+          score == null ? ProgressFormatter.describeState(status) : DrillFormatter.verdict(score));
     }
     return status.tasks().stream()
         .filter(each -> each.stage() == TaskState.Stage.OPEN && each.dueMicros() != null)
@@ -124,7 +125,7 @@ public final class DrillFrame extends HBox {
                 i18n.text(
                     DrillMsg.FRAME_TASK,
                     each.task().cue().words(),
-                    DrillPanel.formatTime(
+                    ProgressFormatter.formatTime(
                         Math.max(
                             0, Objects.requireNonNull(each.dueMicros()) - status.nowMicros()))))
         .orElseGet(() -> i18n.text(DrillMsg.FRAME_NO_TASK));

@@ -8,6 +8,7 @@ import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.OnCallMsg;
+import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
@@ -43,6 +44,14 @@ public final class DrillFormatter {
     return pausedSeconds == 0
         ? passOrFail(score)
         : Text.of(OnCallMsg.PAUSED, passOrFail(score), pausedSeconds);
+  }
+
+  /** The verdict with the points. */
+  public static Text outcome(DrillScore score) {
+    Text total = Text.of(DrillMsg.DEBRIEF_TOTAL, score.points(), score.of(), score.percent());
+    return score.passed()
+        ? Text.of(ShellMsg.PASSED, total)
+        : Text.of(ShellMsg.FAILED, verdict(score), total);
   }
 
   private static Text passOrFail(DrillScore score) {

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.concurrent.ChangeSignal;
 import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -34,6 +35,7 @@ import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -46,6 +48,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +99,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private final AtomicLong dropped = new AtomicLong();
   private final AtomicInteger unanswered = new AtomicInteger();
   private final AtomicReference<@Nullable String> trainee = new AtomicReference<>();
+  private final ChangeSignal changes = new ChangeSignal();
   private final DrillClock clock;
 
   private final List<MalfunctionKind> drawnKinds;
@@ -185,6 +189,14 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
    */
   public void setOnChange(Runnable listener) {
     onChange = listener;
+  }
+
+  /**
+   * Waits for a condition, which is tested at every tick. False after the limit or an interrupt.
+   */
+  public boolean await(BooleanSupplier condition, Duration limit) {
+    changes.await(condition, limit);
+    return condition.getAsBoolean();
   }
 
   // Actions of the trainee
@@ -458,6 +470,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private void updateView(DrillReducer due, long now) {
     status = createView(due, now);
     onChange.run();
+    changes.signal();
   }
 
   private DrillStatus createView(DrillReducer due, long now) {
