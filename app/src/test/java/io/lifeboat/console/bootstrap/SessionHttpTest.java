@@ -29,7 +29,12 @@ class SessionHttpTest {
           boolean hides = session.drill().status().workplace() == Workplace.TERMINAL_ONLY;
           seen.add(hides);
           for (String path : List.of("/health", "/metrics", "/kv/a")) {
-            Programs.Reply reply = Programs.curl("curl " + http.url().orElseThrow() + path);
+            Programs.Reply reply =
+                Programs.curl(
+                    "curl "
+                        + (http.needsToken() ? http.tokenOption() + " " : "")
+                        + http.url().orElseThrow()
+                        + path);
             assertThat(reply.status()).as(path).isIn(hides ? List.of(403) : List.of(200, 503));
           }
         }

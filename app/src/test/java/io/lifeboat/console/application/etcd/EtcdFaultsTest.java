@@ -15,6 +15,7 @@ import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.application.http.Programs;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import java.net.InetAddress;
@@ -78,6 +79,7 @@ class EtcdFaultsTest {
 
   @Test
   void onlyCertificateThatClientsAcceptEndsExpiry() throws Exception {
+    Programs.assumeInstalled("openssl");
     String sign =
         """
         cd "$LIFEBOAT_DATA/pki"
@@ -115,7 +117,8 @@ class EtcdFaultsTest {
   void prometheusSeesValuesThatRaisedAlerts() throws Exception {
     requireStrace();
     try (EtcdTerminal etcd = new EtcdTerminal(home, 3, ToleranceLevel.HIGH)) {
-      assumeTrue(etcd.attempt("command -v prometheus; command -v promtool").code() == 0);
+      Programs.assumeInstalled("prometheus");
+      Programs.assumeInstalled("promtool");
       etcd.type("lifeboat env --prometheus >prometheus.yml");
       String address;
       try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

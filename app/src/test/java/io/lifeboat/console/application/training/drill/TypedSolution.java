@@ -14,20 +14,30 @@ import java.util.regex.Pattern;
 final class TypedSolution {
   private static final Pattern PLACEHOLDER = Pattern.compile("<([a-z0-9-]+)>");
 
+  private static final String FOLLOWER = "awk '/^. http/ && !/ true |no leader/";
+
   /** How each value is read from the output so far. */
   private static final Map<String, String> READERS =
-      Map.of(
-          "revision", "awk '/\"Revision\"/ {print $3}'",
-          "n2-id", "awk '$6 == \"n2\" {print $2}'",
-          "n3-id", "awk '$6 == \"n3\" {print $2}'",
-          "leader-url", "awk '/ true / {print $2}'",
-          "leader", "awk '/ true / {print \"n\" substr($2, length($2))}'",
-          "sick", "awk '/is unhealthy/ {print \"n\" substr($1, length($1))}'",
-          "corrupt",
+      Map.ofEntries(
+          Map.entry("revision", "awk '/\"Revision\"/ {print $3}'"),
+          Map.entry("n2-id", "awk '$6 == \"n2\" {print $2}'"),
+          Map.entry("n3-id", "awk '$6 == \"n3\" {print $2}'"),
+          Map.entry("leader-url", "awk '/ true / {print $2}'"),
+          Map.entry("leader", "awk '/ true / {print \"n\" substr($2, length($2))}'"),
+          Map.entry("sick", "awk '/is unhealthy/ {print \"n\" substr($1, length($1))}'"),
+          Map.entry(
+              "corrupt",
               "awk -F', ' '/^http/ {count[$2]++; node[$2] = substr($1, length($1))}"
-                  + " END {for (hash in count) if (count[hash] == 1) print \"n\" node[hash]}'",
-          "corrupt-id", "awk -v name=$corrupt '$6 == name {print $2}'",
-          "corrupt-peer-url", "awk -v name=$corrupt '$6 == name {print $8}'");
+                  + " END {for (hash in count) if (count[hash] == 1) print \"n\" node[hash]}'"),
+          Map.entry("corrupt-id", "awk -v name=$corrupt '$6 == name {print $2}'"),
+          Map.entry("corrupt-peer-url", "awk -v name=$corrupt '$6 == name {print $8}'"),
+          Map.entry("leader-id", "awk '/ true / {print $4}'"),
+          Map.entry("follower-id", FOLLOWER + " {print $4; exit}'"),
+          Map.entry("follower-url", FOLLOWER + " {print $2; exit}'"),
+          Map.entry(
+              "leaderless",
+              "awk '/^. http.*etcdserver: no leader/ {print \"n\" substr($2, length($2))}'"),
+          Map.entry("prefix", "awk -F/ '/^apps/ {print $1 \"/\" $2; exit}'"));
 
   private TypedSolution() {}
 

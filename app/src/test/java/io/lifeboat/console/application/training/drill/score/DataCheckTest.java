@@ -125,7 +125,8 @@ class DataCheckTest {
     for (String name : BuiltInDrills.WITH_ETCD) {
       assertThat(BuiltInDrills.load(name).solution())
           .isNotEmpty()
-          .allMatch(line -> line.matches("(etcdctl|etcdutl|lifeboat|mv|cd|curl|grep|openssl) [^|;(`]+"));
+          .allMatch(
+              line -> line.matches("(etcdctl|etcdutl|lifeboat|mv|cd|curl|grep|openssl) [^|;(`]+"));
     }
   }
 }

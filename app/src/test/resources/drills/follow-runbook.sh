@@ -1,0 +1,87 @@
+# shellcheck shell=bash
+# Follows docs/operating/etcd-runbook.md, and knows nothing but the page. The test puts the runbook's e and c first.
+all() { e --endpoints="$ENDPOINTS" "$@"; }
+url() { printenv "N${1#n}_CLIENT"; }
+on() { e --endpoints="$(url "$1")" "${@:2}"; }
+retry() { for _ in $(seq 20); do "$@" && return; sleep 1; done; }
+members() { awk -F', ' "$1"' {print "n" substr($1, length($1))}' <<<"$status"; }
+id_of() { on "$healthy" member list | grep ", $1," | cut -d, -f1; }
+revision() { all get any -w fields | awk '/"Revision"/ {print $3}'; }
+state() { ps -A -ww -o stat,args | grep "[d]ata-dir=$LIFEBOAT_DATA/$1" | cut -c1; }
+quick_flushes() { c "$(url "$1")/metrics" | grep '^etcd_disk_wal_fsync.*"0.128"'; }
+answer() { lifeboat task answer "$@"; }
+add() { retry on "$healthy" member add "$1" --peer-urls="$(printenv "N${1#n}_PEER")"; lifeboat member start "$1"; }
+replace() { retry on "$healthy" member remove "$(id_of "$1")"; add n4; }
+move_leader() { retry all move-leader "$(id_of "$healthy")"; }
+
+slow_requests() {
+  move_leader
+  before=$(quick_flushes "$leader")
+  sleep 3
+  if for _ in 1 2 3 4 5; do state "$leader"; sleep 0.1; done | grep -q T; then
+    answer host-starved "$leader" && replace "$leader"
+  elif [ "$before" = "$(quick_flushes "$leader")" ]; then
+    answer slow-disk "$leader" && replace "$leader"
+  else
+    answer link-slow "$leader"
+  fi
+}
+
+no_answer() {
+  cd "$LIFEBOAT_DATA" || return
+  if [ -n "$CERT" ] && ! openssl x509 -checkend 0 -in "pki/$1.crt"; then
+    answer certificate-expiry
+    renew_certificates
+  elif [ "$(state "$1")" = T ]; then
+    answer node-frozen "$1" && lifeboat member kill "$1" && lifeboat member start "$1"
+  elif grep -q 'failed to open database' "$1.log"; then
+    answer file-damage "$1" && replace "$1"
+  elif [ $# = 1 ]; then
+    answer disk-wiped "$1" && replace "$1"
+  else
+    answer disk-wiped "$@"
+    healthy=$(members 1)
+    lifeboat member stop "$healthy" && lifeboat member start "$healthy" --force-new-cluster
+    add n4 && add n5
+  fi
+}
+
+space() {
+  if all alarm list | grep NOSPACE; then
+    answer quota-exceeded
+  else
+    answer store-growth
+    busiest=$(all get '' --prefix --keys-only --sort-by=VERSION --order=DESCEND --limit=1)
+    all put drill/stop "${busiest%/*}/"
+  fi
+  all compact --physical "$(revision)"
+  for member in n1 n2 n3; do on $member defrag; done
+  all alarm disarm
+}
+
+different_data() {
+  status=$(all endpoint hashkv --rev "$(revision)")
+  odd=$(members "/$(cut -d, -f2 <<<"$status" | sort | uniq -u)/")
+  healthy=$leader
+  answer file-damage "$odd" && replace "$odd"
+}
+
+page=$(lifeboat task ack)
+status=$(all endpoint status)
+lifeboat status
+leader=$(members '/, true, /')
+leaderless=$(members '/no leader/')
+healthy=$(members '!/, true, |no leader/' | head -1)
+mapfile -t silent < <({ printf 'n%s\n' 1 2 3; members NF; } | sort | uniq -u)
+if [ ${#silent[@]} -gt 0 ]; then
+  no_answer "${silent[@]}"
+elif [ -n "$leaderless" ]; then
+  move_leader
+  answer link-cut "$leader" "$leaderless"
+else
+  case $page$status in
+    *Database* | *NOSPACE*) space ;;
+    *Slow* | *Durations*) slow_requests ;;
+    *) different_data ;;
+  esac
+fi
