@@ -45,22 +45,17 @@ final class LauncherScript {
   private static List<String> command() {
     String installed = System.getProperty("jpackage.app-path");
     if (installed != null) {
-      return List.of(installed);
+      // On Linux, a script in front of the native launcher starts the small commands quickly.
+      Path script = Path.of(installed).resolveSibling("lifeboat");
+      return List.of(Files.isRegularFile(script) ? script.toString() : installed);
     }
-    List<File> classPath =
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .map(entry -> new File(entry).getAbsoluteFile())
-            .toList();
-    File lib = classPath.getFirst().getParentFile();
-    boolean isPortable =
-        lib != null && lib.getName().equals("lib") && new File(lib, "lifeboat.args").isFile();
-    String folder = System.getProperty("lifeboat.launcher", isPortable ? lib + "/.." : null);
+    String folder = System.getProperty("lifeboat.launcher");
     return folder == null
-        ? javaCommand(classPath)
+        ? javaCommand()
         : List.of(Path.of(folder, UserShell.IS_POSIX ? "lifeboat" : "lifeboat.cmd").toString());
   }
 
-  private static List<String> javaCommand(List<File> entries) {
+  private static List<String> javaCommand() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     // An agent or a debugger's port cannot be used twice.
@@ -68,7 +63,9 @@ final class LauncherScript {
         .filter(flag -> flag.startsWith("--") || flag.startsWith("-D"))
         .forEach(command::add);
     String classPath =
-        entries.stream().map(File::getPath).collect(Collectors.joining(File.pathSeparator));
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(entry -> new File(entry).getAbsolutePath())
+            .collect(Collectors.joining(File.pathSeparator));
     command.addAll(
         List.of("-XX:TieredStopAtLevel=1", "-cp", classPath, "io.lifeboat.console.Launcher"));
     return command;
