@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2009
 # Follows docs/operating/etcd-runbook.md, and knows nothing but the page. The test puts the runbook's e and c first.
 all() { e --endpoints="$ENDPOINTS" "$@"; }
 url() { printenv "N${1#n}_CLIENT"; }

@@ -19,7 +19,7 @@ final class GreedyWriter {
   private static final int KEYS = 8;
   private static final int SMALL_BYTES = 40;
   private static final int STEADY_BYTES = 8_000;
-  private static final int BURST_BYTES = 500_000;
+  private static final int BURST_BYTES = 200_000;
   private static final long ANSWER_MS = 5_000;
   private static final long RETRY_MS = 500;
 
@@ -52,7 +52,7 @@ final class GreedyWriter {
       }
     }
     for (int i = 0; i < command.megabytes() * 1_000_000 / BURST_BYTES; i++) {
-      put(handle.prefix() + 0, BURST_BYTES);
+      put(handle.prefix() + (i % KEYS), BURST_BYTES);
     }
     for (int key = 0; isRunning(); key = (key + 1) % KEYS) {
       long nextNanos =

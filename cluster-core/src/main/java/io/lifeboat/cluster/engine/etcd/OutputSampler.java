@@ -26,12 +26,14 @@ final class OutputSampler {
   private static final Logger LOG = LoggerFactory.getLogger(OutputSampler.class);
   private static final long EVERY_MICROS = 6_000_000;
   private static final long ANSWER_MS = 1_000;
-  private static final int MAX_LINE_CHARS = 240;
+  private static final int MAX_LINE_CHARS = 300;
   private static final int BUSIEST_KEYS = 3;
   private static final Map<String, TroubleSign> LOG_SIGNS =
       Map.of(
           "lost TCP streaming connection",
           TroubleSign.LOST_PEER,
+          "alarm raised",
+          TroubleSign.RAISED_ALARM,
           "rejected connection",
           TroubleSign.REJECTED_CONNECTION,
           "\"level\":\"panic\"",

@@ -33,7 +33,7 @@ final class ClientsHeadline {
     }
     RecentService recent = RecentService.of(state);
     return WriteRefusal.of(state)
-        .map(WriteRefusal::sentence)
+        .map(refusal -> refusal.sentence(state.ledger().symptomsOnly()))
         .or(() -> TrafficHeadline.describeLosses(state, recent))
         .orElseGet(() -> describe(recent, state));
   }

@@ -48,7 +48,10 @@ public enum WriteRefusal {
   }
 
   /** Clients that have credentials can still write. */
-  Text sentence() {
+  Text sentence(boolean hidesCause) {
+    if (hidesCause && (this == NO_SPACE || this == CORRUPT)) {
+      return Text.of(HeadlineMsg.STORE_REFUSES_WRITES);
+    }
     return switch (this) {
       case NO_CREDENTIALS -> Text.of(HeadlineMsg.NO_CREDENTIALS);
       case STORE_FULL -> Text.of(HeadlineMsg.ONLY_WRITES_THAT_FIT, reason());

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.drill.score.TaskState;
+import io.lifeboat.console.application.training.drill.task.TaskService;
 import io.lifeboat.console.application.training.drill.trainee.TraineeCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,9 +78,7 @@ final class TerminalPlay {
         DrillSession session = DrillSession.withBriefing(cluster, drill, SEED)) {
       Cluster visible = new TraineeCluster(cluster);
       try (ConsoleStore store = ConsoleStore.ofTrainee(visible);
-          var _ =
-              new TerminalService(visible, store, () -> TerminalService.Restriction.CLUSTER_HIDDEN)
-                  .listen(home.resolve("lifeboat"))) {
+          var _ = serviceOf(session, visible, store).listen(home.resolve("lifeboat"))) {
         cluster.start().toCompletableFuture().join();
         int split = lines.indexOf(AFTER_BRIEFING);
         if (split >= 0) {
@@ -103,6 +102,14 @@ final class TerminalPlay {
         return Debrief.of(session.reducer(), session.reducer().progress());
       }
     }
+  }
+
+  private static TerminalService serviceOf(
+      DrillSession session, Cluster visible, ConsoleStore store) {
+    TerminalService service =
+        new TerminalService(visible, store, () -> TerminalService.Restriction.CLUSTER_HIDDEN);
+    service.setTaskHandler(new TaskService(session, visible, store::latest)::answer);
+    return service;
   }
 
   private static void awaitUnlessOver(DrillSession session, BooleanSupplier condition) {

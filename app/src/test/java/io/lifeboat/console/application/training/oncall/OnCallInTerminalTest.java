@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmSubject;
+import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRun;
@@ -180,5 +181,18 @@ class OnCallInTerminalTest {
             .diagnosis(MalfunctionKind.LINK_SLOW, one, other);
 
     assertThat(run.course().response().diagnoses().getFirst().right()).isEqualTo(isRight);
+  }
+
+  @Test
+  void statusDoesNotNameLackOfSpace() {
+    DrillRun run =
+        struck("etcd-nospace", MalfunctionKind.QUOTA_EXCEEDED)
+            .tell(new Fact.SpaceAlarm(true, 4_000_000))
+            .calm(2);
+
+    assertThat(ENGLISH.format(Headline.of(run.fold().traineeState()).sentence()))
+        .startsWith("Clients cannot write.")
+        .doesNotContain("space");
+    assertThat(ENGLISH.format(Headline.of(run.fold().actualState()).sentence())).contains("space");
   }
 }

@@ -18,6 +18,7 @@ import io.lifeboat.console.application.training.drill.file.Cue;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.Malfunction;
 import io.lifeboat.console.application.training.drill.file.Standard;
+import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.InvisibleFaults;
@@ -272,6 +273,7 @@ final class DrillDirector {
     for (TaskState task : progress.tasks()) {
       if (task.stage() == Stage.WAITING
           && !given.contains(task.task().id())
+          && !isPageTooLate(task, progress)
           && isDue(task.task().cue().when(), progress, reducer, nowMicros)) {
         given.add(task.task().id());
         submitter.submit(new LogbookCommand.GiveCue(task.task().id()));
@@ -284,6 +286,14 @@ final class DrillDirector {
       ended = true;
       submitter.submit(new LogbookCommand.EndDrill(end));
     }
+  }
+
+  /** Replacing a member raises an alert too, and its trainee is already at work. */
+  private boolean isPageTooLate(TaskState task, DrillProgress progress) {
+    return drill.isOnCall()
+        && drill.needsTerminal()
+        && task.task().standard() instanceof Standard.Acknowledge
+        && progress.response().diagnoses().stream().anyMatch(Diagnosis::right);
   }
 
   private void keepFaultVisible(DrillProgress progress, long now) {

@@ -18,7 +18,11 @@ public record SampledOutputs(List<Fact.OutputSampled> samples) {
 
   /** These grow clearer with time. Of the others, later ones may show the trainee's own work. */
   private static final Set<TroubleSign> COUNTERS =
-      Set.of(TroubleSign.FSYNC_TIMES, TroubleSign.ROUND_TRIPS);
+      Set.of(
+          TroubleSign.FSYNC_TIMES,
+          TroubleSign.STORE_SIZE,
+          TroubleSign.BUSIEST_KEYS,
+          TroubleSign.ROUND_TRIPS);
 
   private static final long COUNTED_MICROS = 20_000_000;
 
@@ -66,8 +70,8 @@ public record SampledOutputs(List<Fact.OutputSampled> samples) {
       case LINK_CUT -> List.of(TroubleSign.NO_LEADER, TroubleSign.LOST_PEER);
       case CERTIFICATE_EXPIRY ->
           List.of(TroubleSign.REJECTED_CONNECTION, TroubleSign.EXPIRED_CERTIFICATE);
-      case STORE_GROWTH, QUOTA_EXCEEDED ->
-          List.of(TroubleSign.STORE_SIZE, TroubleSign.BUSIEST_KEYS);
+      case QUOTA_EXCEEDED -> List.of(TroubleSign.RAISED_ALARM, TroubleSign.STORE_SIZE);
+      case STORE_GROWTH -> List.of(TroubleSign.STORE_SIZE, TroubleSign.BUSIEST_KEYS);
       case FILE_DAMAGE -> List.of(TroubleSign.EXIT_REASON, TroubleSign.WRONG_VALUE);
       case DISK_WIPED -> List.of(TroubleSign.EXIT_REASON, TroubleSign.NO_FILES);
       default -> List.of();
