@@ -51,6 +51,14 @@ agrees() { # QUESTION
 
 sudo_prefix() { [ "$(id -u)" = 0 ] || printf 'sudo '; }
 
+cache_folder() { # prints the same folder as UserDirectories, or nothing for a user without a home
+  case $(uname -s):${XDG_CACHE_HOME:-} in
+    Darwin:*) printf '%s' "${HOME:+$HOME/Library/Caches/Lifeboat}" ;;
+    *:/*) printf '%s' "$XDG_CACHE_HOME/lifeboat" ;;
+    *) printf '%s' "${HOME:+$HOME/.cache/lifeboat}" ;;
+  esac
+}
+
 # Without a language, Java can name no file whose name has more than ASCII in it: this folder, or what it is asked to open.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
   C | POSIX)

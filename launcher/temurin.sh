@@ -30,14 +30,6 @@ temurin_platform() { # prints SYSTEM/PROCESSOR as Adoptium names them, or nothin
   esac
 }
 
-cache_folder() { # prints the same folder as UserDirectories, or nothing for a user without a home
-  case $(uname -s):${XDG_CACHE_HOME:-} in
-    Darwin:*) printf '%s' "${HOME:+$HOME/Library/Caches/Lifeboat}" ;;
-    *:/*) printf '%s' "$XDG_CACHE_HOME/lifeboat" ;;
-    *) printf '%s' "${HOME:+$HOME/.cache/lifeboat}" ;;
-  esac
-}
-
 usual_installation() { # prints how this system usually gets the JDK
   sudo=$(sudo_prefix)
   if has apt-get && grep -qsE '^(VERSION|DEBIAN)_CODENAME=(bullseye|bookworm)' /etc/os-release; then

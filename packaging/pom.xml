@@ -351,6 +351,26 @@
           <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
+              <!-- Before the start cache and the smoke test, so that both go through the script. -->
+              <execution>
+                <id>image-script</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${image.skip}</skip>
+                  <target combine.self="override">
+                    <move file="${image.directory}/bin/lifeboat" tofile="${image.directory}/bin/lifeboat-console"/>
+                    <move file="${image.directory}/lib/app/lifeboat.cfg" tofile="${image.directory}/lib/app/lifeboat-console.cfg"/>
+                    <copy file="${project.basedir}/linux/lifeboat" todir="${image.directory}/bin"/>
+                    <chmod dir="${image.directory}/bin" includes="*" perm="755"/>
+                    <copy todir="${image.directory}/lib">
+                      <fileset dir="${project.basedir}/../launcher" includes="client.sh,java.sh"/>
+                    </copy>
+                  </target>
+                </configuration>
+              </execution>
               <execution>
                 <id>deb-files</id>
                 <phase>prepare-package</phase>

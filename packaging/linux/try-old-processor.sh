@@ -12,7 +12,7 @@ fail() {
 
 [ -x "${1:-}/bin/lifeboat" ] || fail "usage: sh packaging/linux/try-old-processor.sh IMAGE"
 qemu=$(command -v qemu-x86_64) || fail "needs qemu-x86_64: apt-get install qemu-user"
-launcher=$(CDPATH='' cd "$1" && pwd -P)/bin/lifeboat
+launcher=$(CDPATH='' cd "$1" && pwd -P)/bin/lifeboat-console
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 trap 'exit 130' INT TERM

@@ -248,7 +248,7 @@ class LauncherScriptTest {
                 "sh",
                 "-c",
                 "shellcheck -ax lifeboat packaging/portable/lifeboat packaging/portable/*.command"
-                    + " packaging/*.sh")
+                    + " packaging/*.sh packaging/linux/lifeboat")
             .directory(Path.of("..").toFile())
             .redirectErrorStream(true)
             .start();

@@ -39,6 +39,17 @@ record ImageLayout(Path root, Path launcher, Path app, Path runtime) {
     return layout;
   }
 
+  /** The launcher that jpackage has made. On Linux, a script stands in front of it. */
+  Path nativeLauncher() {
+    Path behindScript = launcher.resolveSibling(NAME + "-console");
+    return Files.exists(behindScript) ? behindScript : launcher;
+  }
+
+  /** The settings of that launcher. */
+  Path settings() {
+    return app.resolve(String.valueOf(nativeLauncher().getFileName()).replace(".exe", "") + ".cfg");
+  }
+
   Path java() {
     return runtime.resolve("bin").resolve(File.separatorChar == '/' ? "java" : "java.exe");
   }

@@ -101,12 +101,12 @@ final class StartBench {
 
   /** Creates a second launcher with the same settings but without the cache. */
   private void plainLauncher() throws IOException {
-    Path settings = image.app().resolve("lifeboat.cfg");
+    Path settings = image.settings();
     List<String> lines =
         Files.readAllLines(settings).stream().filter(line -> !line.contains("AOTCache")).toList();
     Files.write(plainSettings(), lines);
     Files.copy(
-        image.launcher(),
+        image.nativeLauncher(),
         plain(),
         StandardCopyOption.REPLACE_EXISTING,
         StandardCopyOption.COPY_ATTRIBUTES);

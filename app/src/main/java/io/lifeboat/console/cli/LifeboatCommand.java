@@ -46,7 +46,7 @@ public final class LifeboatCommand {
 
   /** The last one reports a lack of memory as a verdict. The others must start quickly. */
   private static final Set<String> UNWATCHED =
-      Set.of("status", "put", "get", "do", "check-history");
+      Set.of("status", "put", "get", "do", "env", "member", "task", "check-history");
 
   private final ToIntFunction<ConsoleOptions> opener;
   private final Function<ClusterConfig, ? extends AuditedCluster> clusters;

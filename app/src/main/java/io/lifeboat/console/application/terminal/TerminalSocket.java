@@ -1,6 +1,8 @@
 package io.lifeboat.console.application.terminal;
 
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.files.SocketFile;
+import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.TerminalMsg;
 import java.io.IOException;
@@ -43,6 +45,11 @@ public final class TerminalSocket implements AutoCloseable {
             TerminalReply.of(
                 TerminalReply.Result.REFUSED,
                 Messages.of(request.language()).get(TerminalMsg.JOINED)));
+  }
+
+  /** Answers every request with an empty JSON object, for the training of a start cache. */
+  public static TerminalSocket stub(Path data, EngineKind engine) throws IOException {
+    return new TerminalSocket(data, EnumNames.kebabCase(engine), _ -> TerminalReply.done("{}"));
   }
 
   private static void serve(WordChannel channel, Function<TerminalRequest, TerminalReply> handler) {
