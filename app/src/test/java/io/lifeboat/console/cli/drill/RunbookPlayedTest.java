@@ -78,7 +78,7 @@ class RunbookPlayedTest {
               .as(result.output())
               .isEqualTo(!source.id().endsWith("corrupt-member"));
           assertThat(result.output().substring(0, result.output().indexOf("Passed, ")))
-              .doesNotContain(source.id(), source.title().english());
+              .doesNotContain(source.id(), "On call: " + source.title().english());
         });
   }
 

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.concurrent.ChangeSignal;
 import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.command.ScenarioCompatibility;
@@ -414,6 +415,15 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         .anyMatch(line -> line.clearedMicros() == null && line.key().kind() != AlarmKind.NODE_DOWN);
   }
 
+  /**
+   * The metrics show a restart of the preparation for some seconds, which would page the trainee.
+   */
+  private static boolean isStillScrapedAsDown(ConsoleState state) {
+    return Stream.of(MemberMetric.DOWN, MemberMetric.SEND_FAILURES)
+        .flatMap(metric -> state.run().deployment().external().exceeding(metric).keySet().stream())
+        .anyMatch(state.topology().running()::contains);
+  }
+
   private void failOnTimeout() {
     if ((nanoTime.getAsLong() - openedNanos) / NANOS_PER_MICRO > READY_LIMIT_MICROS) {
       phase = Phase.FAILED;
@@ -434,7 +444,9 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     answersUntil = Math.min(answersUntil, now + ANSWER_LIMIT_MICROS);
     boolean answered = unanswered.get() == 0 || now >= answersUntil;
     boolean calm =
-        reducer.actualState().service().leaderReady() && !hasActiveAlarm(reducer.actualState());
+        reducer.actualState().service().leaderReady()
+            && !hasActiveAlarm(reducer.actualState())
+            && !isStillScrapedAsDown(reducer.actualState());
     if (!answered || !calm) {
       restSince = now;
       failOnTimeout();
