@@ -4,6 +4,7 @@ package io.lifeboat.cluster.model;
 public enum TroubleSign {
   FSYNC_TIMES,
   STOPPED_PROCESS,
+  NO_ANSWER,
   ROUND_TRIPS,
   NO_LEADER,
   LOST_PEER,

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.StoreAlarmKind;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,5 +83,10 @@ public record ExternalState(
           }
         });
     return found;
+  }
+
+  /** Where the members' own metrics are scraped, only their alerts page a trainee. */
+  public boolean isPage(AlarmKind alarm) {
+    return metrics.isEmpty() || alarm.isAlert();
   }
 }

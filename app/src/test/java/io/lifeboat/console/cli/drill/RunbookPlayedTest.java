@@ -72,7 +72,7 @@ class RunbookPlayedTest {
         (source, result) -> {
           assertThat(result.output())
               .containsPattern("Passed, (\\d+) of \\1")
-              .contains("The commands below printed", "    $ ");
+              .contains("The commands below would", "    $ ");
           assertThat(result.code()).isZero();
           assertThat(result.output().contains("PAGE"))
               .as(result.output())

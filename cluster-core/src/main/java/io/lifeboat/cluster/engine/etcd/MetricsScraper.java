@@ -6,6 +6,7 @@ import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -95,6 +96,9 @@ final class MetricsScraper {
           member.metrics.add(Scrape.parse(facts.nowMicros() / 1e6, page));
       cluster.outputs.onMetrics(member, page, values);
       return Optional.of(values);
+    } catch (SocketTimeoutException _) {
+      cluster.outputs.onScrapeTimedOut(member.node, ANSWER_MS);
+      return Optional.empty();
     } catch (IOException e) {
       LOG.debug("{} has no metrics: {}", member.node, e.toString());
       return Optional.empty();

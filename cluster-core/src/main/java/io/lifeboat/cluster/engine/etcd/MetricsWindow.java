@@ -67,11 +67,14 @@ final class MetricsWindow {
     return values;
   }
 
-  /** The failed messages in each second, by the hexadecimal ID of their receiver. */
+  /**
+   * The failed messages in each second, by the hexadecimal ID of their receiver. The window is half
+   * as long, so that a quick restart raises no alert.
+   */
   Map<String, Double> sendFailures() {
     return scrapes
         .getLast()
-        .ratesBy("To", named("etcd_network_peer_sent_failures_total"), before(RATE_SECONDS));
+        .ratesBy("To", named("etcd_network_peer_sent_failures_total"), before(RATE_SECONDS / 2));
   }
 
   private void addSizes(Scrape now, Map<MemberMetric, Double> values) {

@@ -121,6 +121,20 @@ final class OutputSampler {
         () -> page.lines().filter(Pattern.compile(pattern).asPredicate()).toList());
   }
 
+  void onScrapeTimedOut(NodeId node, long afterMs) {
+    offer(
+        node,
+        TroubleSign.NO_ANSWER,
+        "curl -s"
+            + tlsFlags
+            + " -m "
+            + afterMs / 1_000
+            + " "
+            + urlOf(node)
+            + "/metrics || echo no answer",
+        () -> List.of("no answer"));
+  }
+
   void sampleBusiestKeys(EtcdMember member) {
     String all = EtcdApi.toBase64("\0");
     Map<String, Object> request =

@@ -93,7 +93,9 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
     List<ServiceMark> marks = new ArrayList<>();
     long burstEnd = Long.MIN_VALUE;
     for (AlarmTransition each : state.alarms().history()) {
-      if (each.reason() == AlarmTransition.Reason.RAISED) {
+      if (each.reason() == AlarmTransition.Reason.RAISED
+          && (!state.ledger().hidden()
+              || state.run().deployment().external().isPage(each.alarm().kind()))) {
         if (each.atMicros() > burstEnd) {
           marks.add(new ServiceMark(each.atMicros(), Kind.ALARM, label));
         }

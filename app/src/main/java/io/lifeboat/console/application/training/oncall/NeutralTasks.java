@@ -112,13 +112,13 @@ final class NeutralTasks {
         task(
             "mitigate",
             Budget.of(source).mitigatePoints,
-            OnCallMsg.MITIGATE_MET,
+            source.needsTerminal() ? OnCallMsg.MITIGATE_IN_TERMINAL_MET : OnCallMsg.MITIGATE_MET,
             OnCallMsg.MITIGATE_MET);
     task.set("notMet", how);
     task.set(
         "cue",
         cue(
-            OnCallMsg.MITIGATE,
+            source.needsTerminal() ? OnCallMsg.MITIGATE_IN_TERMINAL : OnCallMsg.MITIGATE,
             kind ->
                 source.needsTerminal()
                     ? kind.isAlert()

@@ -256,7 +256,11 @@ public final class DrillCatalogue extends BorderPane {
   private void updateStartButtons() {
     boolean hasSeed = SEED.matcher(seed.getText().strip()).matches();
     cards.forEach(card -> card.setStartEnabled(hasSeed));
-    onCall.show(i18n, OnCallMsg.TITLE, hasSeed ? OnCallMsg.MEANS : DrillMsg.START_SEED, hasSeed);
+    onCall.show(
+        i18n,
+        inTerminal.isSelected() ? OnCallMsg.TITLE_IN_TERMINAL : OnCallMsg.TITLE,
+        hasSeed ? OnCallMsg.MEANS : DrillMsg.START_SEED,
+        hasSeed);
     Labels.setShown(next, shownNext.isPresent());
     shownNext.ifPresent(
         drill ->

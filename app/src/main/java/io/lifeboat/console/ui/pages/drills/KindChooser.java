@@ -241,11 +241,16 @@ final class KindChooser extends StackPane {
     popup.show(field, at.getMinX(), at.getMinY());
   }
 
-  /** Any language matches, so that nobody has to switch the input method. */
+  /**
+   * Any language matches, so that nobody has to switch the input method. So do names such as
+   * link-cut.
+   */
   private static boolean matches(String typed, MalfunctionKind kind) {
-    return Stream.of(Language.values())
-        .map(Messages::of)
-        .map(messages -> messages.get(kind.label()) + " " + messages.get(kind.searchWords()))
-        .anyMatch(label -> FuzzyMatcher.hasWords(typed, label));
+    return (typed.contains("-")
+            && FuzzyMatcher.hasWords(typed.replace('-', ' '), kind.word().replace('-', ' ')))
+        || Stream.of(Language.values())
+            .map(Messages::of)
+            .map(messages -> messages.get(kind.label()) + " " + messages.get(kind.searchWords()))
+            .anyMatch(label -> FuzzyMatcher.hasWords(typed, label));
   }
 }

@@ -32,6 +32,7 @@ final class TypedSolution {
           Map.entry("corrupt-id", "awk -v name=$corrupt '$6 == name {print $2}'"),
           Map.entry("corrupt-peer-url", "awk -v name=$corrupt '$6 == name {print $8}'"),
           Map.entry("leader-id", "awk '/ true / {print $4}'"),
+          Map.entry("other-follower-url", FOLLOWER + " {last = $2} END {print last}'"),
           Map.entry("follower-id", FOLLOWER + " {print $4; exit}'"),
           Map.entry("follower-url", FOLLOWER + " {print $2; exit}'"),
           Map.entry(
@@ -54,7 +55,7 @@ final class TypedSolution {
           lines.add(
               variable
                   + "=$("
-                  + Objects.requireNonNull(READERS.get(found.group(1)), listed)
+                  + Objects.requireNonNull(READERS.get(found.group(1).replace("old-", "")), listed)
                   + " screen)");
         }
         line = line.replace(found.group(), "${" + variable + "}");

@@ -67,7 +67,7 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
     if (lastStep.isPresent()) {
       return lastStep.get();
     }
-    if (!observed.isEmpty()) {
+    if (!observed.isEmpty() && OtherTeam.remainingMicros(progress).isEmpty()) {
       return Text.of(
           DrillMsg.DECIDED_IN_TERMINAL,
           observed.getLast().words(),

@@ -175,6 +175,20 @@ public record ObservedStore(
       case Fact.ValuesSampled f ->
           findRewritten(f).stream().map(key -> Text.of(DrillMsg.OBSERVED_REWRITTEN, key)).toList();
       case Fact.LeaderElected f -> List.of(Text.of(DrillMsg.OBSERVED_LEADER, f.node()));
+      case Fact.Certificates f ->
+          f.all().stream()
+              .filter(
+                  each ->
+                      !each.needsRenewal()
+                          && transition
+                              .before()
+                              .run()
+                              .deployment()
+                              .certificateOf(each.owner())
+                              .filter(old -> !old.fingerprint().equals(each.fingerprint()))
+                              .isPresent())
+              .map(each -> Text.of(DrillMsg.OBSERVED_CERTIFICATE, each.owner()))
+              .toList();
       case Fact.StoreDiscarded f -> List.of(Text.of(DrillMsg.OBSERVED_DISCARDED, f.node()));
       case Fact.StoreMeasured f -> describeSize(f);
       case Fact.KeysDeleted f -> List.of(Text.of(DrillMsg.OBSERVED_DELETED, f.keys()));

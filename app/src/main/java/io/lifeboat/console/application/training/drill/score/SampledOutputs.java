@@ -48,7 +48,7 @@ public record SampledOutputs(List<Fact.OutputSampled> samples) {
         .toList();
   }
 
-  /** One faulty member is enough, unless the sign is a difference between members. */
+  /** One faulty member is enough, unless the sign is a difference or a link between members. */
   private Stream<Fact.OutputSampled> choose(TroubleSign sign, StartedMalfunction malfunction) {
     Stream<Fact.OutputSampled> all =
         samples.stream()
@@ -58,14 +58,14 @@ public record SampledOutputs(List<Fact.OutputSampled> samples) {
         ? all
         : all.filter(
                 each -> malfunction.nodes().isEmpty() || malfunction.nodes().contains(each.node()))
-            .limit(1);
+            .limit(sign == TroubleSign.LOST_PEER ? 2 : 1);
   }
 
   private static List<TroubleSign> signsOf(MalfunctionKind kind) {
     return switch (kind) {
       case DISK_SLOW -> List.of(TroubleSign.FSYNC_TIMES);
       case HOST_STARVED -> List.of(TroubleSign.STOPPED_PROCESS, TroubleSign.FSYNC_TIMES);
-      case NODE_FROZEN -> List.of(TroubleSign.STOPPED_PROCESS);
+      case NODE_FROZEN -> List.of(TroubleSign.STOPPED_PROCESS, TroubleSign.NO_ANSWER);
       case LINK_SLOW -> List.of(TroubleSign.ROUND_TRIPS, TroubleSign.FSYNC_TIMES);
       case LINK_CUT -> List.of(TroubleSign.NO_LEADER, TroubleSign.LOST_PEER);
       case CERTIFICATE_EXPIRY ->

@@ -273,6 +273,16 @@ public final class ScoreCalculator {
             ? null
             : progress.response().acknowledged().stream()
                 .filter(each -> each.raisedMicros() >= broke)
+                .filter(
+                    each ->
+                        !progress.drill().isOnCall()
+                            || progress
+                                .left()
+                                .state()
+                                .run()
+                                .deployment()
+                                .external()
+                                .isPage(each.alarm().kind()))
                 .min(Comparator.comparingLong(DrillReducer.Acknowledgement::raisedMicros))
                 .map(
                     each ->

@@ -33,7 +33,7 @@ public final class Pager {
     this.seen = seen;
   }
 
-  /** Oldest first. An external engine's operator has only the alerts of its own monitoring. */
+  /** Oldest first. */
   List<AlarmLine> pages() {
     DrillStatus status = session.status();
     Long begun = status.begunMicros();
@@ -42,7 +42,7 @@ public final class Pager {
     }
     return seen.get().alarms().active().stream()
         .filter(line -> line.raisedMicros() >= begun)
-        .filter(line -> !session.drill().needsTerminal() || line.key().kind().isAlert())
+        .filter(line -> seen.get().run().deployment().external().isPage(line.key().kind()))
         .sorted(Comparator.comparingLong(AlarmLine::raisedMicros))
         .toList();
   }
