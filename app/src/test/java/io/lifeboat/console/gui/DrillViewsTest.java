@@ -249,6 +249,9 @@ class DrillViewsTest extends GuiTest {
     assertThat(onFx(() -> openKinds().isPresent())).isFalse();
     assertThat(typedKind()).isEmpty();
 
+    type("node-killed");
+    assertThat(listedKinds()).containsExactly(MalfunctionKind.NODE_KILLED);
+    press(KeyCode.ESCAPE);
     type("DIED proc");
     assertThat(listedKinds()).containsExactly(MalfunctionKind.NODE_KILLED);
     press(KeyCode.DOWN);

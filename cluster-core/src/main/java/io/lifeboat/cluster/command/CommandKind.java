@@ -209,7 +209,8 @@ public enum CommandKind {
       on(NODE, NemesisCommand.StarveHost.class)
           .takes(whole("pauseMs", 10, 10_000, 300))
           .when(RUNNING)),
-  TEAR_STORE(on(NODE, NemesisCommand.TearStore.class).when(MEMBER).effect(STOPS_NODE)),
+  TEAR_STORE(
+      on(NODE, NemesisCommand.TearStore.class).when(MEMBER, INTACT_MAJORITY).effect(STOPS_NODE)),
   GROW_STORE(
       on(CLUSTER, NemesisCommand.GrowStore.class)
           .takes(

@@ -65,9 +65,13 @@ public sealed interface NemesisCommand extends Command {
   @JsonTypeName("starve-host")
   record StarveHost(NodeId node, int pauseMs, long durationMs) implements Inject {}
 
-  /** Kills a member of an external engine, and cuts its database file short. */
+  /**
+   * Kills a member of an external engine, and cuts its database file short.
+   *
+   * @param evenIfLast whether fewer than a majority of intact copies may remain
+   */
   @JsonTypeName("tear-store")
-  record TearStore(NodeId node) implements Inject {
+  record TearStore(NodeId node, boolean evenIfLast) implements Inject {
     @Override
     public long durationMs() {
       return 0;

@@ -51,7 +51,7 @@ public final class Refusals {
       case NemesisCommand.ForceElection c -> nodes.requireProcess(c.node());
       case NemesisCommand.DamageFiles c -> nodes.damageFiles(c.node(), c.evenIfLast());
       case NemesisCommand.WipeDisk c -> nodes.damageFiles(c.node(), c.evenIfLast());
-      case NemesisCommand.TearStore c -> nodes.damageFiles(c.node(), false);
+      case NemesisCommand.TearStore c -> nodes.damageFiles(c.node(), c.evenIfLast());
       case NemesisCommand.ChangeState c -> nodes.damageState(c.node(), c.evenIfLast());
       case NemesisCommand.ApplyWrongly c -> nodes.damageState(c.node(), c.evenIfLast());
 

@@ -219,7 +219,7 @@ public final class SampleFacts {
         new Fact.OutputSampled(N2, TroubleSign.STOPPED_PROCESS, "ps -o stat= -p 7", List.of("Tl")));
     Stream.of(
             new NemesisCommand.StarveHost(N2, 300, 0),
-            new NemesisCommand.TearStore(N2),
+            new NemesisCommand.TearStore(N2, false),
             new NemesisCommand.GrowStore(1, 8_000, 0))
         .forEach(fault -> facts.add(new Fact.CommandRequested(new CommandId("c94"), fault)));
     facts.add(new Fact.ClusterStopped());

@@ -157,10 +157,14 @@ final class ClientTls implements ExternalCluster.Certificates {
     }
   }
 
-  private void sampleEndDate(NodeId node) {
-    read(node)
+  private Optional<Instant> expiredAt(NodeId node) {
+    return read(node)
         .map(certificate -> certificate.getNotAfter().toInstant())
-        .filter(Instant.now()::isAfter)
+        .filter(Instant.now()::isAfter);
+  }
+
+  private void sampleEndDate(NodeId node) {
+    expiredAt(node)
         .ifPresent(
             end ->
                 outputs.offer(
@@ -180,7 +184,7 @@ final class ClientTls implements ExternalCluster.Certificates {
                         .stream())
             .toList(),
         members.stream()
-            .filter(refused::contains)
+            .filter(node -> isRefused(node) || expiredAt(node).isPresent())
             .flatMap(
                 node -> Stream.of(new Link(NodeId.CLIENT, node), new Link(node, NodeId.CLIENT)))
             .toList(),
