@@ -7,6 +7,7 @@ import io.lifeboat.cluster.text.JsonMappers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,19 @@ record Etcdctl(OracleWitness witness) {
 
   /** The output; empty if the command failed. */
   Optional<String> run(NodeId node, String... words) {
-    return execute(
-        List.of("etcdctl", "--command-timeout=3s", "--endpoints=" + member(node).clientUrl()),
-        words);
+    String url = member(node).clientUrl();
+    List<String> program =
+        new ArrayList<>(List.of("etcdctl", "--command-timeout=3s", "--endpoints=" + url));
+    if (url.startsWith("https:")) {
+      // The oracle must also read a member whose certificate has expired.
+      String client = setUp().directory() + "/pki/client";
+      program.addAll(
+          List.of(
+              "--insecure-skip-tls-verify",
+              "--cert=" + client + ".crt",
+              "--key=" + client + ".key"));
+    }
+    return execute(program, words);
   }
 
   /** Works on files. Before etcd 3.5, etcdctl does that too. */

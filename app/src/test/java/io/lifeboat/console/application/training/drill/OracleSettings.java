@@ -114,7 +114,9 @@ record OracleSettings(
       left.add("workload " + load);
     }
     shelved.forEach(alarm -> left.add("act-on-alarm " + alarm));
-    boolean needsSpace = drill.path("tasks").findValuesAsString("do").contains("has-space");
+    boolean needsSpace =
+        drill.path("tasks").findValuesAsString("do").contains("has-space")
+            || drill.path("malfunctions").findValuesAsString("kind").contains("store-growth");
     flags.stream()
         .filter(flag -> !start.flags.contains(flag) && !flag.matches(HARMLESS_FLAG))
         .filter(flag -> !(needsSpace && flag.matches(SPACE_FLAG)))

@@ -94,6 +94,7 @@ final class OracleWitness implements FactListener {
   private void noteDamage(Command command) {
     switch (command) {
       case NemesisCommand.DamageFiles c -> spoiled.put(c.node(), true);
+      case NemesisCommand.TearStore c -> spoiled.put(c.node(), true);
       case NemesisCommand.WipeDisk c -> spoiled.put(c.node(), true);
       case NemesisCommand.CauseHazard c when c.hazard() == Hazard.CORRUPT_STORE ->
           noteWrongKey(c.node(), "drill/price", true);

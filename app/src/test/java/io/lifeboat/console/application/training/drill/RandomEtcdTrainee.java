@@ -3,6 +3,8 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.JsonMappers;
 import java.nio.file.Path;
@@ -48,6 +50,9 @@ final class RandomEtcdTrainee {
     String snapshot = Path.of(etcdctl.setUp().directory(), "backup.db").toString();
     witness.await(10, () -> type("snapshot", "save", snapshot));
     witness.await(60, () -> witness.malfunction().isPresent() && stage.isQuietFor(2));
+    if (stage.session().drill().id().equals("etcd-growth")) {
+      awaitSteadyWriter();
+    }
     stage.inspection().takeInventory();
     plan(witness.malfunction().orElseThrow().nodes(), snapshot);
     for (int left = stage.random().nextInt(1, 3); left > 0; left--) {
@@ -69,7 +74,31 @@ final class RandomEtcdTrainee {
         planCommand(new NemesisCommand.KillNode(faulty.getFirst(), 0));
         planStart(faulty.getFirst());
       }
-      case "etcd-dead-member" -> planReplacement(faulty.getFirst(), NodeId.of(4));
+      case "etcd-slow-disk", "etcd-starved-host" -> {
+        planHandover(faulty);
+        planReplacement(faulty.getFirst(), NodeId.of(4));
+      }
+      case "etcd-slow-link", "etcd-one-way-link" -> planHandover(faulty);
+      case "etcd-expired-certificate" -> planCommand(new OperatorCommand.RenewCertificates());
+      case "etcd-growth" -> {
+        String busiest =
+            etcdctl
+                .run(
+                    contact().orElseThrow(),
+                    "get",
+                    "apps/",
+                    "--prefix",
+                    "--keys-only",
+                    "--sort-by=VERSION",
+                    "--order=DESCEND",
+                    "--limit=1")
+                .orElseThrow();
+        planTyping("put", "drill/stop", busiest.substring(0, busiest.lastIndexOf('/')));
+        planTyping("compact", "--physical", revision());
+        planTyping("defrag", "--cluster");
+      }
+      case "etcd-dead-member", "etcd-torn-database" ->
+          planReplacement(faulty.getFirst(), NodeId.of(4));
       case "etcd-already-bootstrapped" -> planReplacement(faulty.getFirst(), faulty.getFirst());
       case "etcd-corrupt-member" -> {
         planTyping("put", "drill/corrupt", faulty.getFirst().value());
@@ -98,6 +127,19 @@ final class RandomEtcdTrainee {
       }
       default -> throw new IllegalArgumentException("no solution for " + drill);
     }
+  }
+
+  /** Its values stay the same once each key has been written at the steady rate. */
+  private void awaitSteadyWriter() {
+    witness.await(
+        60, () -> witness.all(Fact.FaultChanged.class).getLast().phase() == FaultPhase.VERIFIED);
+    witness.await(4, () -> false);
+  }
+
+  private void planHandover(List<NodeId> faulty) {
+    planCommand(
+        new OperatorCommand.TransferLeadership(
+            THREE.stream().filter(node -> !faulty.contains(node)).findFirst().orElseThrow()));
   }
 
   private void planReplacement(NodeId old, NodeId next) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class TypedSolution {
   private static final Pattern PLACEHOLDER = Pattern.compile("<([a-z0-9-]+)>");
 
-  private static final String FOLLOWER = "awk '/^. http/ && !/ true |no leader/";
+  private static final String FOLLOWER = "awk '$2 ~ /^http/ && !/ true |no leader/";
 
   /** How each value is read from the output so far. */
   private static final Map<String, String> READERS =
@@ -37,7 +37,7 @@ final class TypedSolution {
           Map.entry("follower-url", FOLLOWER + " {print $2; exit}'"),
           Map.entry(
               "leaderless",
-              "awk '/^. http.*etcdserver: no leader/ {print \"n\" substr($2, length($2))}'"),
+              "awk '$2 ~ /^http/ && /no leader/ {print \"n\" substr($2, length($2))}'"),
           Map.entry("prefix", "awk -F/ '/^apps/ {print $1 \"/\" $2; exit}'"));
 
   private TypedSolution() {}

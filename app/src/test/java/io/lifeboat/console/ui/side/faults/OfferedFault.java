@@ -53,7 +53,7 @@ public record OfferedFault(
     return new OfferedFault(
         "hazard " + hazard,
         config ->
-            config.engine().isExternal()
+            config.engine().isExternal() && !hazard.needsSecurity()
                 ? config
                 : hazard.needsSecurity() || hazard == Hazard.SKEW_CLOCK
                     ? config.withTolerance(ToleranceLevel.HIGH)
