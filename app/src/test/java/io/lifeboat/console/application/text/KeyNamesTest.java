@@ -38,7 +38,9 @@ class KeyNamesTest {
         .filteredOn(line -> line.contains("Ctrl+C"))
         .isNotEmpty()
         .allMatch(
-            line -> line.matches("(.*footer|summary-serve|serve-about|running|exit-stopped)=.*"));
+            line ->
+                line.matches(
+                    "(.*footer|summary-serve|serve-about|running|exit-stopped|skippable)=.*"));
   }
 
   /** Drills and demonstrations are shown as written, because they may mean a terminal's keys. */
