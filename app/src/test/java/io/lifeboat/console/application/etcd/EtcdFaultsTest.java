@@ -84,7 +84,7 @@ class EtcdFaultsTest {
         """
         cd "$LIFEBOAT_DATA/pki"
         openssl req -new -key n1.key -subj /CN=n1 -out n1.csr
-        openssl x509 -req -in n1.csr -CA ca.crt -CAkey ca.key -CAcreateserial -out n1.crt\s\
+        openssl x509 -req -in n1.csr -CA ca.crt -CAkey ca.key -CAcreateserial -out n1.crt\
         """;
     try (EtcdTerminal etcd = new EtcdTerminal(home, 1, ToleranceLevel.HIGH)) {
       etcd.type("etcdctl put a 1");
@@ -106,7 +106,7 @@ class EtcdFaultsTest {
       assertThat(etcd.attempt("etcdctl --command-timeout=1s get a").code()).isNotZero();
       assertThat(etcd.state().faults()).hasSize(1);
 
-      etcd.type(sign + "-extfile member.ext; etcdctl snapshot save backup.db");
+      etcd.type(sign + " -extfile member.ext; etcdctl snapshot save backup.db");
       etcd.awaitState(state -> state.faults().isEmpty());
       etcd.awaitWrites(5);
     }
