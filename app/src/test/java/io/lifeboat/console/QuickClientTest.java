@@ -8,6 +8,8 @@ import io.lifeboat.console.application.etcd.EtcdTerminal;
 import io.lifeboat.console.application.terminal.TerminalSocket;
 import io.lifeboat.console.cli.CommandRun;
 import java.io.File;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,9 +47,13 @@ class QuickClientTest {
       } else if (path.endsWith("classes")) {
         // A start cache takes classes only from jars.
         String jar = lib.resolve("app-" + modules++ + ".jar").toString();
-        ToolProvider.findFirst("jar")
-            .orElseThrow()
-            .run(System.out, System.err, "c0f", jar, "-C", entry, ".");
+        StringWriter output = new StringWriter();
+        PrintWriter printer = new PrintWriter(output);
+        int code =
+            ToolProvider.findFirst("jar")
+                .orElseThrow()
+                .run(printer, printer, "c0f", jar, "-C", entry, ".");
+        assertThat(code).as(output.toString()).isZero();
       }
     }
     run("lifeboat status & lifeboat status; wait");

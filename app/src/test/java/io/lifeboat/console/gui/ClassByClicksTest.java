@@ -114,6 +114,8 @@ class ClassByClicksTest extends ClassConsoleTest {
 
       focus("class-drill");
       press(KeyCode.UP);
+      await("the other cases", () -> list.getButtonCell().getText().equals("On call with etcdctl"));
+      press(KeyCode.UP);
       await("the choice", () -> list.getButtonCell().getText().equals("A majority on one host"));
       click("class-start");
       await("no title", () -> list.getButtonCell().getText().equals("On call: a real incident"));

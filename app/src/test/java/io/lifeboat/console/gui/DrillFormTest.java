@@ -169,8 +169,8 @@ class DrillFormTest extends GuiTest {
     assertThat(textOf("drill-verdict")).contains("warning", "disk-slow");
     assertThat(onFx(() -> find("drill-save").isDisabled())).isFalse();
 
-    edit(drill.replace("\"nodes\": 3", "\"engine\": \"etcd\""));
-    assertThat(textOf("drill-verdict")).contains("\"slow-disk\" cannot run", "1 more");
+    edit(drill.replace("\"nodes\": 3", "\"engine\": \"etcd\"").replace("slow-disk", "fill-disk"));
+    assertThat(textOf("drill-verdict")).contains("\"fill-disk\" cannot run", "1 more");
     assertThat(onFx(() -> find("drill-save").isDisabled())).isTrue();
   }
 

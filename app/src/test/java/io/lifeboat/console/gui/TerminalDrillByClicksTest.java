@@ -50,6 +50,7 @@ class TerminalDrillByClicksTest extends GuiTest {
     clusters.getFirst().start().toCompletableFuture().get(2, TimeUnit.MINUTES);
     click("show-drills");
     click("drill-in-terminal");
+    reveal("drill-start-etcd-corrupt-member");
     click("drill-start-etcd-corrupt-member");
 
     await("the briefing", () -> isThere("terminal-only") && isThere("drill-begin"));

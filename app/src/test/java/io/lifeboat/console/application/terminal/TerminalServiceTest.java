@@ -158,9 +158,11 @@ class TerminalServiceTest {
   void hiddenClusterGivesOneAnswerToEverything() {
     start(new ScriptedCluster(3, true));
     restriction = Restriction.CLUSTER_HIDDEN;
-    for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.ENGINE))) {
+    for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.ENGINE, Kind.TASK))) {
       assertThat(expect(Result.REFUSED, kind, "stop n9")).startsWith("This drill hides");
     }
+    // The tasks are not hidden, so this request goes on to the drill.
+    assertThat(expect(Result.MISTAKE, Kind.TASK, "ack")).startsWith("No drill is open");
   }
 
   @Test

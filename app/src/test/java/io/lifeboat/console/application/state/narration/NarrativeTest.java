@@ -31,6 +31,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SlotRow;
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.TroubleSign;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.Golden;
 import io.lifeboat.console.application.Released;
@@ -137,6 +138,7 @@ class NarrativeTest {
     facts.add(new Fact.KeyChanged("drill/price", "7", true));
     facts.add(new Fact.KeyChanged("drill/price", null, false));
     facts.add(new Fact.StoreDiscarded(N2));
+    facts.add(new Fact.OutputSampled(N2, TroubleSign.STOPPED_PROCESS, "ps", List.of("Tl")));
     return facts;
   }
 
