@@ -15,6 +15,7 @@ final class ProcessThrottle {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessThrottle.class);
   private static final Pattern DELAYED = Pattern.compile("\\(DELAYED\\) <(\\d{1,6}\\.\\d+)>");
   private static final long TURN_MS = 20;
+  private static final long START_MS = 500;
   private static final long ATTACH_AGAIN_MS = 200;
 
   private final ProgramLauncher.Running process;
@@ -89,6 +90,8 @@ final class ProcessThrottle {
                   first.complete(Math.round(1_000 * Double.parseDouble(delayed.group(1))));
                 }
               });
+      // strace forks a probe as it starts, which would stay if it were killed just then.
+      Polling.pause(START_MS);
       CompletableFuture.anyOf(tracer.onExit(), end).join();
       tracer.kill();
     } catch (IOException e) {
