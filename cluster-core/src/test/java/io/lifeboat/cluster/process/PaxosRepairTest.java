@@ -9,12 +9,16 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.SwitchName;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -67,6 +71,19 @@ class PaxosRepairTest {
 
       run.ok(new NemesisCommand.KillNode(NodeId.of(5), 0));
       run.assertNothingIsLost();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void rebuildUnderLoadStopsWaitingForSilentMember() {
+    try (Driven run = new Driven(THREE.withSize(5))) {
+      quarantine(run, N2);
+      LinkEffect late = LinkEffect.NONE.withDelay(LinkEffect.MAX_DELAY_MS, 0, DelayShape.UNIFORM);
+      run.ok(new NemesisCommand.DisturbLinks(Set.of(new Link(N1, N2)), Set.of(), late, 0));
+
+      assertThat(run.outcome(new OperatorCommand.RebuildNode(N2)).detail())
+          .isEqualTo(Explanation.PAXOS_NOT_VOTING_YET.with(N2));
     }
   }
 

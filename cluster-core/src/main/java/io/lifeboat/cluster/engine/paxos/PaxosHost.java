@@ -350,7 +350,8 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
       }
     }
     node.receive(from, message);
-    if (message instanceof PaxosMessage.Decided) {
+    // While answers are missing, following the clients' writes brings a rejoin no nearer.
+    if (message instanceof PaxosMessage.Decided && !node.lacksRejoinAnswers()) {
       fetchedSlot = node.decidedSlot();
     }
   }

@@ -118,6 +118,11 @@ final class PaxosNode {
     return proposer.isReady();
   }
 
+  /** Whether it was wiped, and cannot vote again before further members answer. */
+  boolean lacksRejoinAnswers() {
+    return rejoin != null && rejoin.lacksAnswers();
+  }
+
   long decidedSlot() {
     return learner.decidedSlot();
   }

@@ -86,9 +86,13 @@ final class Rejoin {
     answer.votes().forEach((slot, vote) -> votes.merge(slot, vote, Vote::higher));
   }
 
+  boolean lacksAnswers() {
+    return voters.size() < votersNeeded;
+  }
+
   /** Stores the promise and the votes if all is known. Returns whether the node may vote now. */
   boolean tryFinish() {
-    if (voters.size() < votersNeeded || durableState.decidedSlot() < decidedSlot) {
+    if (lacksAnswers() || durableState.decidedSlot() < decidedSlot) {
       return false;
     }
     votes

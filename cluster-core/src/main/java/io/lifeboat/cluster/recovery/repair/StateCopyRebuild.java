@@ -79,7 +79,6 @@ record StateCopyRebuild(
   // Without its promises
 
   private CompletableFuture<Outcome> wipe(CommandId id, NodeHandle handle) {
-
     CompletableFuture<Outcome> ended =
         handle.process() == null
             ? handle.filesFree().handle((free, error) -> Outcome.Ok.PLAIN)
@@ -87,9 +86,16 @@ record StateCopyRebuild(
     return ended.thenComposeAsync(
         outcome ->
             outcome instanceof Outcome.Ok
-                ? startWiped(id, handle)
+                ? awaitEndingProcesses(handle).thenCompose(_ -> startWiped(id, handle))
                 : CompletableFuture.completedFuture(outcome),
         context::run);
+  }
+
+  /** A member that was just killed still counts as a process, whose answer would never come. */
+  private CompletableFuture<Void> awaitEndingProcesses(NodeHandle handle) {
+    return context.waitUntil(
+        () -> otherNodes(handle).allMatch(other -> other.isUpOrStarting() || hasNoProcess(other)),
+        STALL_LIMIT_MS);
   }
 
   private static boolean hasNoProcess(NodeHandle handle) {
