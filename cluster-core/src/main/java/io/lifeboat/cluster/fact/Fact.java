@@ -36,6 +36,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.LogEntry;
+import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.MemberSettings;
@@ -543,6 +544,23 @@ public sealed interface Fact {
       members = Map.copyOf(members);
     }
   }
+
+  /**
+   * The versions that the members of an external engine report.
+   *
+   * @param members the last known one for a member that does not run
+   * @param cluster the one that they have agreed on; null until a leader has told it
+   */
+  @JsonTypeName("versions-observed")
+  record VersionsObserved(Map<NodeId, String> members, @Nullable String cluster) implements Level {
+    public VersionsObserved {
+      members = Collections.unmodifiableMap(new TreeMap<>(members));
+    }
+  }
+
+  /** A member of an external engine has logged this work. */
+  @JsonTypeName("maintenance-observed")
+  record MaintenanceObserved(NodeId node, Maintenance work) implements Fact {}
 
   /** The lines that this command for a POSIX shell prints at this moment. */
   @JsonTypeName("output-sampled")

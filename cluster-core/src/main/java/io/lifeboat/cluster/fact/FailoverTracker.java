@@ -218,6 +218,7 @@ public final class FailoverTracker {
           Fact.RepairChanged _,
           Fact.RepairWaiting _,
           Fact.StoreDiscarded _,
+          Fact.MaintenanceObserved _,
           Fact.OutputSampled _,
           Fact.StateReceived _,
           Fact.BackupWritten _,

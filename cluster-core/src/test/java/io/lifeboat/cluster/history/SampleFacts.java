@@ -27,6 +27,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LogEntry;
+import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.MemberSettings;
@@ -222,6 +223,9 @@ public final class SampleFacts {
             new NemesisCommand.TearStore(N2, false),
             new NemesisCommand.GrowStore(1, 8_000, 0))
         .forEach(fault -> facts.add(new Fact.CommandRequested(new CommandId("c94"), fault)));
+    facts.add(new Fact.VersionsObserved(Map.of(N1, "3.4.23"), null));
+    facts.add(new Fact.VersionsObserved(Map.of(N1, "3.5.30", N2, "3.4.23"), "3.4.0"));
+    facts.add(new Fact.MaintenanceObserved(N2, Maintenance.SNAPSHOT));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

@@ -28,23 +28,35 @@ public record ExternalState(
     boolean isOutOfSpace,
     List<Fact.StoreAlarm> alarms,
     @Nullable HistoryOrigin origin,
-    Map<NodeId, Map<MemberMetric, Double>> metrics) {
+    Map<NodeId, Map<MemberMetric, Double>> metrics,
+    Fact.VersionsObserved versions) {
   public static final ExternalState NONE =
-      new ExternalState(null, Map.of(), false, List.of(), null, Map.of());
+      new ExternalState(
+          null,
+          Map.of(),
+          false,
+          List.of(),
+          null,
+          Map.of(),
+          new Fact.VersionsObserved(Map.of(), null));
 
   /** The view after a fact; the same one if the fact does not concern it. */
   public ExternalState next(Fact fact) {
     return switch (fact) {
-      case Fact.MembersSetUp f -> new ExternalState(f, keys, isOutOfSpace, alarms, origin, metrics);
+      case Fact.MembersSetUp f ->
+          new ExternalState(f, keys, isOutOfSpace, alarms, origin, metrics, versions);
       case Fact.KeysObserved f ->
-          new ExternalState(setUp, f.values(), isOutOfSpace, alarms, origin, metrics);
-      case Fact.SpaceAlarm f -> new ExternalState(setUp, keys, f.raised(), alarms, origin, metrics);
+          new ExternalState(setUp, f.values(), isOutOfSpace, alarms, origin, metrics, versions);
+      case Fact.SpaceAlarm f ->
+          new ExternalState(setUp, keys, f.raised(), alarms, origin, metrics, versions);
       case Fact.StoreAlarm f ->
-          new ExternalState(setUp, keys, isOutOfSpace, alarmsAfter(f), origin, metrics);
+          new ExternalState(setUp, keys, isOutOfSpace, alarmsAfter(f), origin, metrics, versions);
       case Fact.HistoryRestarted f ->
-          new ExternalState(setUp, keys, isOutOfSpace, alarms, f.origin(), metrics);
+          new ExternalState(setUp, keys, isOutOfSpace, alarms, f.origin(), metrics, versions);
       case Fact.MetricsScraped f ->
-          new ExternalState(setUp, keys, isOutOfSpace, alarms, origin, f.members());
+          new ExternalState(setUp, keys, isOutOfSpace, alarms, origin, f.members(), versions);
+      case Fact.VersionsObserved f ->
+          new ExternalState(setUp, keys, isOutOfSpace, alarms, origin, metrics, f);
       default -> this;
     };
   }
@@ -56,6 +68,15 @@ public record ExternalState(
       next.add(change);
     }
     return List.copyOf(next);
+  }
+
+  /** The last known version of each member. Empty in recordings that are older than this fact. */
+  public Map<NodeId, String> memberVersions() {
+    return versions.members();
+  }
+
+  public @Nullable String clusterVersion() {
+    return versions.cluster();
   }
 
   public boolean has(StoreAlarmKind kind) {

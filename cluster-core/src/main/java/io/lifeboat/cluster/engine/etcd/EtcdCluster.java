@@ -53,6 +53,7 @@ final class EtcdCluster implements ExternalCluster {
   final ObservedKeys keys;
   final ClusterChanges changes;
   final OutputSampler outputs;
+  final ObservedVersions versions;
   private final ExternalSetup setup;
   private final EtcdProgram program;
   private final @Nullable ClientTls tls;
@@ -80,6 +81,7 @@ final class EtcdCluster implements ExternalCluster {
     this.program = program;
     boolean hasTls = setup.config().tolerance().isSecure();
     this.outputs = new OutputSampler(setup.facts(), hasTls);
+    this.versions = new ObservedVersions(setup.facts());
     this.tls = hasTls ? new ClientTls(setup.data().root(), outputs) : null;
     this.ports = EtcdPorts.claim(setup.data().root(), hasTls);
     this.list = new MemberList(ports, setup.members(), this::reportSettings);

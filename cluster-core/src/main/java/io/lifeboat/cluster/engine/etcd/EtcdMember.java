@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /** One etcd process, from its start to its end. A separate thread asks it for its state. */
 final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess {
@@ -204,6 +205,8 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
         || (leads && monitor.awaitsReadiness())
         || System.nanoTime() - listedNanos > TimeUnit.MILLISECONDS.toNanos(LIST_EVERY_MS)) {
       pollList();
+      JsonNode version = api.getAsPeer("version", Map.of(), ANSWER_MS);
+      cluster.versions.onAnswer(node, version, leads, cluster.list.nodes());
     }
     if (status != null && leads) {
       cluster.resumeHistory(this);

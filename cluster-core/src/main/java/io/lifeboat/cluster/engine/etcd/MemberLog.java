@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.Phrase;
@@ -62,6 +63,10 @@ final class MemberLog {
       onChange.run();
     } else if (opened.find()) {
       monitor.onLogOpened(Long.parseLong(opened.group(1)));
+    } else if (line.contains("\"msg\":\"starting defragment\"")) {
+      monitor.onMaintenance(Maintenance.DEFRAGMENTATION);
+    } else if (line.contains("\"msg\":\"successfully sent database snapshot to client\"")) {
+      monitor.onMaintenance(Maintenance.SNAPSHOT);
     } else if (line.contains(" leader ") || line.contains(" member\"")) {
       onChange.run();
     }

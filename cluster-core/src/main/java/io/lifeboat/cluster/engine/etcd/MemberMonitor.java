@@ -6,6 +6,7 @@ import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.LinkSuspicion;
+import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -105,6 +106,10 @@ final class MemberMonitor {
 
   synchronized void onLogOpened(long index) {
     lastIndex = index;
+  }
+
+  void onMaintenance(Maintenance work) {
+    offer(new Fact.MaintenanceObserved(self, work));
   }
 
   synchronized void onLoggedRole(Role logged, long inTerm) {

@@ -21,6 +21,7 @@ import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
+import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.MemberType;
@@ -135,6 +136,33 @@ class EtcdClusterTest {
     assertThat(sample.keys())
         .allMatch(key -> key.values().size() == 1 && key.values().getFirst().nodes().size() == 3);
     assertThat(sample.keys().getLast().values().getFirst().value()).isEqualTo("striped");
+  }
+
+  @Test
+  void versionsAndMaintenanceBecomeFacts(@TempDir Path folder) throws Exception {
+    start(CONFIG);
+    String version = EtcdProgram.find().version();
+    NodeId other = FactWatch.otherThan(leader, 3);
+    Fact.VersionsObserved seen =
+        facts.await(
+            Fact.VersionsObserved.class, f -> f.members().size() == 3 && f.cluster() != null);
+    assertThat(seen.members().values()).containsOnly(version);
+    assertThat(seen.cluster()).isEqualTo(version.replaceFirst("\\d+$", "0"));
+
+    assertThat(etcdctl(other, "defrag")).isTrue();
+    assertThat(etcdctl(other, "snapshot", "save", folder.resolve("db").toString())).isTrue();
+    facts.await(Fact.MaintenanceObserved.class, f -> f.work() == Maintenance.SNAPSHOT);
+    carryOut(new OperatorCommand.StopNode(other));
+
+    assertThat(facts.all(Fact.MaintenanceObserved.class))
+        .containsExactly(
+            new Fact.MaintenanceObserved(other, Maintenance.DEFRAGMENTATION),
+            new Fact.MaintenanceObserved(other, Maintenance.SNAPSHOT));
+    assertThat(facts.all(Fact.VersionsObserved.class).getLast()).isEqualTo(seen);
+    carryOut(new OperatorCommand.RemoveNode(other));
+    facts.await(
+        Fact.VersionsObserved.class,
+        f -> f.cluster() != null && f.members().size() == 2 && !f.members().containsKey(other));
   }
 
   private WriteAudit audit() {

@@ -2,18 +2,25 @@ package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.HistoryOrigin;
+import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Describes what only an etcd cluster reports. */
 final class EtcdEvents {
   private static final KeysByName<HistoryOrigin> ORIGINS =
       KeysByName.of(HistoryOrigin.class, EtcdMsg.class, "from-*");
+  private static final KeysByName<Maintenance> WORK =
+      KeysByName.of(Maintenance.class, EtcdMsg.class, "work-*");
+  private static final KeysByName<Maintenance> WORK_REASONS =
+      KeysByName.of(Maintenance.class, EtcdMsg.class, "work-*-why");
 
   private EtcdEvents() {}
 
@@ -75,6 +82,45 @@ final class EtcdEvents {
         ClusterEvent.Severity.NOTICE,
         Text.of(EtcdMsg.STORE_DISCARDED, f.node()),
         Text.of(EtcdMsg.STORE_DISCARDED_WHY));
+  }
+
+  static EventText maintenance(Fact.MaintenanceObserved f) {
+    return EventText.of(
+        ClusterEvent.Category.STATE,
+        ClusterEvent.Severity.NOTICE,
+        WORK.text(f.work(), f.node()),
+        WORK_REASONS.text(f.work()),
+        List.of(f.node()));
+  }
+
+  /** The first version that is seen of a member or of the cluster is no change. */
+  static List<EventText> versionChanges(ExternalState before, Fact.VersionsObserved f) {
+    List<EventText> events = new ArrayList<>();
+    f.members()
+        .forEach(
+            (node, version) -> {
+              String was = before.memberVersions().getOrDefault(node, version);
+              if (!was.equals(version)) {
+                events.add(
+                    EventText.process(
+                        node,
+                        ClusterEvent.Severity.NOTICE,
+                        Text.of(EtcdMsg.MEMBER_VERSION, node, version, was),
+                        Text.of(EtcdMsg.MEMBER_VERSION_WHY)));
+              }
+            });
+    String was = before.clusterVersion();
+    String version = f.cluster();
+    if (was != null && version != null && !was.equals(version)) {
+      events.add(
+          EventText.of(
+              ClusterEvent.Category.STATE,
+              ClusterEvent.Severity.NOTICE,
+              Text.of(EtcdMsg.CLUSTER_VERSION, was, version),
+              Text.of(EtcdMsg.CLUSTER_VERSION_WHY),
+              List.of()));
+    }
+    return events;
   }
 
   static EventText historyRestarted(Fact.HistoryRestarted f) {

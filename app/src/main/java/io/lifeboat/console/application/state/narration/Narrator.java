@@ -29,7 +29,7 @@ public final class Narrator {
     if (own != null) {
       events.add(new NarratedEvent(toStandaloneEvent(narration, record, own), false));
     }
-    DerivedEvents.of(context)
+    derivedEvents(context)
         .forEach(
             event ->
                 events.add(new NarratedEvent(toStandaloneEvent(narration, record, event), true)));
@@ -57,12 +57,18 @@ public final class Narrator {
     if (own != null && !DegradationEvents.isPartOfStartup(context)) {
       state = state.plus(record, DeploymentEvents.withClockAccuracy(context, own));
     }
-    for (EventText event : DerivedEvents.of(context)) {
+    for (EventText event : derivedEvents(context)) {
       state = state.plusDerivedEvent(record, event);
     }
     return record.fact() instanceof Fact.LeaderHeard f
         ? new NarrationState(state.history().withLeaderContact(record, f), state.events())
         : state;
+  }
+
+  private static List<EventText> derivedEvents(NarrationContext context) {
+    return context.record().fact() instanceof Fact.VersionsObserved f
+        ? EtcdEvents.versionChanges(context.before().run().deployment().external(), f)
+        : DerivedEvents.of(context);
   }
 
   private static @Nullable EventText event(NarrationContext context, Fact fact) {
@@ -123,6 +129,7 @@ public final class Narrator {
       case Fact.KeysDeleted f -> EtcdEvents.keysDeleted(f);
       case Fact.KeysOverwritten f -> EtcdEvents.keysOverwritten(f);
       case Fact.StoreDiscarded f -> EtcdEvents.storeDiscarded(f);
+      case Fact.MaintenanceObserved f -> EtcdEvents.maintenance(f);
       case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
       case Fact.HistoryResumed f -> DetectionEvents.historyResumed(f);
       case Fact.DiskSpace f -> ProcessEvents.diskSpaceChanged(context, f);

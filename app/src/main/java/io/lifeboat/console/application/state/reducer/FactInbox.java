@@ -122,6 +122,7 @@ final class FactInbox {
           Fact.Certificates _,
           Fact.MembersSetUp _,
           Fact.MetricsScraped _,
+          Fact.VersionsObserved _,
           Fact.KeysObserved _,
           Fact.ValuesSampled _,
           Fact.RequestAnswered _,

@@ -79,6 +79,7 @@ record FactRouter(StateBuilder builder) {
       case Fact.MembersSetUp _,
           Fact.KeysObserved _,
           Fact.MetricsScraped _,
+          Fact.VersionsObserved _,
           Fact.SpaceAlarm _,
           Fact.StoreAlarm _ ->
           onExternalFact(record.fact());
@@ -101,7 +102,7 @@ record FactRouter(StateBuilder builder) {
       case Fact.VoteRefused f -> builder.addMark(TimelineMark.Kind.VOTE_REFUSED, f.node());
       case Fact.RepairWaiting f ->
           builder.detection = DetectionReducer.onRepairWaiting(builder.detection, f);
-      case Fact.StateReceived _, Fact.StoreDiscarded _ -> {
+      case Fact.StateReceived _, Fact.StoreDiscarded _, Fact.MaintenanceObserved _ -> {
         // It appears only in the event log.
       }
       case Fact.OutputSampled _ -> {

@@ -21,6 +21,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LogEntry;
+import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageAction;
@@ -44,6 +45,7 @@ import io.lifeboat.console.application.text.Language;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -139,6 +141,12 @@ class NarrativeTest {
     facts.add(new Fact.KeyChanged("drill/price", null, false));
     facts.add(new Fact.StoreDiscarded(N2));
     facts.add(new Fact.OutputSampled(N2, TroubleSign.STOPPED_PROCESS, "ps", List.of("Tl")));
+    Stream.of(Maintenance.values())
+        .forEach(work -> facts.add(new Fact.MaintenanceObserved(N2, work)));
+    facts.add(new Fact.VersionsObserved(Map.of(N1, "3.4.23"), null));
+    facts.add(new Fact.VersionsObserved(Map.of(N1, "3.4.23", N2, "3.4.23"), "3.4.0"));
+    facts.add(new Fact.VersionsObserved(Map.of(N1, "3.5.30", N2, "3.4.23"), "3.4.0"));
+    facts.add(new Fact.VersionsObserved(Map.of(N1, "3.5.30", N2, "3.5.30"), "3.5.0"));
     return facts;
   }
 

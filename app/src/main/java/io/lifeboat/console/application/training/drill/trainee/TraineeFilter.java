@@ -218,6 +218,8 @@ public record TraineeFilter(
           Fact.KeysOverwritten _,
           Fact.StoreMeasured _,
           Fact.MetricsScraped _,
+          Fact.VersionsObserved _,
+          Fact.MaintenanceObserved _,
           Fact.ValuesSampled _,
           Fact.SwitchChanged _,
           Fact.DegradeSwitchChanged _,
