@@ -178,7 +178,7 @@ public final class ClusterContext {
     return Refusals.of(
         command,
         switch (command) {
-          case NemesisCommand _ -> now.with(now.damage().withDistrusted(injectedDamage.get()));
+          case NemesisCommand _ -> now.with(now.damage().withDistrusted(lostCopies()));
           // A leader that has just been cut off does not know it yet, and accepts a change. Raft
           // then
           // commits it or rolls it back, which scenarios use to show unfinished changes.
@@ -192,6 +192,12 @@ public final class ClusterContext {
               now.with(Connectivity.FULL);
           default -> now;
         });
+  }
+
+  /** Users replace an external engine's members with its own tools, which only the facts show. */
+  private NodeSet lostCopies() {
+    NodeSet marked = injectedDamage.get();
+    return config.engine().isExternal() ? marked.or(monitor.withInjectedDamage()) : marked;
   }
 
   /** Starts the action that carries out a command, unless the command is refused. */

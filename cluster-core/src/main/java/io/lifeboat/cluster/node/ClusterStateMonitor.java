@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.quorum.Connectivity;
 import io.lifeboat.cluster.quorum.ElectionWinner;
+import io.lifeboat.cluster.quorum.InjectedDamage;
 import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.cluster.quorum.KnownDamage;
 import io.lifeboat.cluster.quorum.MemberConfiguration;
@@ -44,6 +45,14 @@ final class ClusterStateMonitor {
   boolean isReportedToDiffer(NodeId node) {
     StateVerdict verdict = Objects.requireNonNull(folded.get()).damage().states().get(node);
     return verdict != null && verdict.integrity() != Integrity.INTACT;
+  }
+
+  /** The nodes that a fault has damaged, and that have been neither repaired nor removed since. */
+  NodeSet withInjectedDamage() {
+    return NodeSet.copyOf(
+        Objects.requireNonNull(folded.get()).damage().injected().stream()
+            .map(InjectedDamage::node)
+            .toList());
   }
 
   ClusterState state(ClusterContext context, Predicate<NodeId> isDamaged) {
