@@ -211,6 +211,7 @@ public enum CommandKind {
           .when(RUNNING)),
   TEAR_STORE(
       on(NODE, NemesisCommand.TearStore.class).when(MEMBER, INTACT_MAJORITY).effect(STOPS_NODE)),
+  DELETE_WAL(on(NODE, NemesisCommand.DeleteWal.class).when(RUNNING, INTACT_MAJORITY)),
   GROW_STORE(
       on(CLUSTER, NemesisCommand.GrowStore.class)
           .takes(

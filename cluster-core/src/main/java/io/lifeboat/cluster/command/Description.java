@@ -125,6 +125,11 @@ public record Description(
     return Arguments.hasComponent(type, Arguments.DURATION);
   }
 
+  /** Whether it can be told to leave fewer than a majority of intact copies. */
+  public boolean hasEvenIfLast() {
+    return Arguments.hasComponent(type, Arguments.EVEN_IF_LAST);
+  }
+
   public Parameter parameter(String name) {
     return parameters.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
   }

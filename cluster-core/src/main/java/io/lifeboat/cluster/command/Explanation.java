@@ -66,6 +66,7 @@ public enum Explanation implements Template {
   ETCD_PRE_VOTE_FLAG("with etcd this is a flag; start a member with --pre-vote=false"),
   ETCD_NO_GUARDS("this switch belongs to Lifeboat's own engines; etcd runs unchanged"),
   ETCD_CANNOT_SUSPEND("this system cannot suspend an etcd process"),
+  ETCD_CANNOT_DELETE("this system cannot delete the files that an etcd process has open"),
   ETCD_TLS_AT_START(
       "etcd has TLS exactly if it starts at the tolerance level high; start a new cluster to change"
           + " that"),
@@ -78,6 +79,8 @@ public enum Explanation implements Template {
           + " kernel.yama.ptrace_scope, or give the container SYS_PTRACE"),
   HOST_STARVED("the process of {0} was stopped for {1#} ms"),
   STORE_TORN("the database file of {0} was cut short"),
+  WAL_DELETED("the WAL files of {0} were deleted"),
+  COPY_IS_NEEDED("without the files of {0}, fewer than a majority of intact copies would be left"),
   WRITER_ACTIVE("a client is already making the store grow"),
   WRITER_RUNS("a client keeps overwriting the keys under {0}"),
   WRITER_STOPPED("the writer of {0} was told to stop"),

@@ -79,6 +79,18 @@ public sealed interface NemesisCommand extends Command {
   }
 
   /**
+   * Deletes the log files of a running member of an external engine. It goes on with the files that
+   * it has open, so the loss shows only at its next start.
+   */
+  @JsonTypeName("delete-wal")
+  record DeleteWal(NodeId node) implements Inject {
+    @Override
+    public long durationMs() {
+      return 0;
+    }
+  }
+
+  /**
    * Starts a client that overwrites its keys in an external engine's store, whose history then
    * grows.
    *

@@ -24,6 +24,7 @@ public non-sealed interface EmbeddedEngine extends Engine {
         command instanceof OperatorCommand.StartWithFlags
             || command instanceof NemesisCommand.StarveHost
             || command instanceof NemesisCommand.TearStore
+            || command instanceof NemesisCommand.DeleteWal
             || command instanceof NemesisCommand.GrowStore
             || (command instanceof NemesisCommand.CauseHazard c
                 && (c.hazard() == Hazard.SMALL_QUOTA || c.hazard() == Hazard.CORRUPT_STORE))

@@ -114,6 +114,9 @@ public interface ExternalCluster extends AutoCloseable {
   /** Cuts the database file of a member short. Its process must have ended. */
   void tearStore(NodeId node) throws IOException;
 
+  /** Deletes the log files of a member, which keeps them open if it runs. */
+  void deleteLog(NodeId node) throws IOException;
+
   Writer startWriter(NemesisCommand.GrowStore command);
 
   /**

@@ -29,6 +29,7 @@ import io.lifeboat.cluster.scenario.EventKind;
 import io.lifeboat.cluster.scenario.StepKinds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -64,6 +65,9 @@ final class Moves {
           List.of(MessageKind.CONFIGURE, MessageKind.MEMBERSHIP, MessageKind.INSTALL),
           List.of(MessageKind.CLIENT));
 
+  /** Faults that came after the hunt's release. As moves, they would change its seeds' plans. */
+  static final Set<CommandKind> LEFT_OUT = Set.of(CommandKind.DELETE_WAL);
+
   static final List<Move> ALL = all();
 
   private Moves() {}
@@ -75,6 +79,7 @@ final class Moves {
         .forEach(moves::addAll);
     for (CommandKind kind : CommandKind.values()) {
       if (kind.description().isFault()
+          && !LEFT_OUT.contains(kind)
           && StepKinds.names().contains(kind.word())
           && moves.stream().noneMatch(move -> move.word().equals(kind.word()))) {
         moves.add(defaultMove(kind));

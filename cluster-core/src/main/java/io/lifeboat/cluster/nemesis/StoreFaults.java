@@ -40,15 +40,28 @@ public record StoreFaults(
       kills.endProcess(id, node);
     }
     CompletableFuture<Outcome> torn =
-        node.filesFree().handleAsync((_, _) -> cutFile(fault, node.node()), context::run);
+        node.filesFree()
+            .handleAsync(
+                (_, _) -> damage(fault, node.node(), cluster::tearStore, Explanation.STORE_TORN),
+                context::run);
     node.holdFilesUntil(torn.thenRun(() -> {}));
     return torn;
   }
 
-  private Outcome cutFile(ActiveFault fault, NodeId node) {
+  public CompletableFuture<Outcome> deleteLog(CommandId id, NodeId node) {
+    ActiveFault fault = faults.begin(FaultKind.FILES, node, id, 0, Injection.IRREVERSIBLE);
+    return CompletableFuture.completedFuture(
+        damage(fault, node, cluster::deleteLog, Explanation.WAL_DELETED));
+  }
+
+  private interface FileChange {
+    void apply(NodeId node) throws IOException;
+  }
+
+  private Outcome damage(ActiveFault fault, NodeId node, FileChange change, Explanation done) {
     try {
-      cluster.tearStore(node);
-      return faults.markDone(fault, Explanation.STORE_TORN.of(node));
+      change.apply(node);
+      return faults.markDone(fault, done.of(node));
     } catch (IOException e) {
       faults.markFailed(fault.id(), Outcomes.reasonOf(e), fault.cause());
       return new Outcome.Info(Outcomes.reasonOf(e));

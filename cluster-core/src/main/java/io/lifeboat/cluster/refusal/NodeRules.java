@@ -115,6 +115,11 @@ record NodeRules(ClusterState state) {
         .or(() -> refuseIf(!evenIfLast && isNeeded(node), UNSAFE, Explanation.LAST_SOUND_FILES));
   }
 
+  Optional<Outcome.Fail> deleteLog(NodeId node) {
+    return requireRunningAndIdle(node)
+        .or(() -> refuseIf(isNeeded(node), UNSAFE, Explanation.COPY_IS_NEEDED, node));
+  }
+
   Optional<Outcome.Fail> damageState(NodeId node, boolean evenIfLast) {
     return requireProcess(node)
         .or(

@@ -52,6 +52,7 @@ public final class Refusals {
       case NemesisCommand.DamageFiles c -> nodes.damageFiles(c.node(), c.evenIfLast());
       case NemesisCommand.WipeDisk c -> nodes.damageFiles(c.node(), c.evenIfLast());
       case NemesisCommand.TearStore c -> nodes.damageFiles(c.node(), c.evenIfLast());
+      case NemesisCommand.DeleteWal c -> nodes.deleteLog(c.node());
       case NemesisCommand.ChangeState c -> nodes.damageState(c.node(), c.evenIfLast());
       case NemesisCommand.ApplyWrongly c -> nodes.damageState(c.node(), c.evenIfLast());
 

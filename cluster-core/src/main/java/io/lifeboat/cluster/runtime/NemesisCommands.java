@@ -90,6 +90,8 @@ record NemesisCommands(
       case NemesisCommand.StarveHost c -> Objects.requireNonNull(external).hosts().starve(id, c);
       case NemesisCommand.TearStore c ->
           Objects.requireNonNull(external).stores().tear(id, context.nodeHandle(c.node()));
+      case NemesisCommand.DeleteWal c ->
+          Objects.requireNonNull(external).stores().deleteLog(id, c.node());
       case NemesisCommand.GrowStore c -> Objects.requireNonNull(external).stores().grow(id, c);
       case NemesisCommand.ChangeState c -> {
         clients.values().onUsedByHand(c.key());

@@ -52,7 +52,7 @@ final class DescribedSteps {
     }
     fields.addAll(others);
     fields.addAll(parameterFields(description));
-    if (description.requires(Precondition.INTACT_MAJORITY)) {
+    if (description.hasEvenIfLast()) {
       fields.add(EVEN_IF_LAST);
     }
     if (description.hasDuration()) {

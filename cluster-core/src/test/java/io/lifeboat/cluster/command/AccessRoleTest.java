@@ -34,7 +34,7 @@ class AccessRoleTest {
                         change-state apply-wrongly revert heal-all rearm begin-drill
                         kill-new-member
                         begin-malfunction give-cue housekeeping hold wipe-disk slow-disk
-                        starve-host tear-store grow-store'
+                        starve-host tear-store delete-wal grow-store'
           """)
   void everyCommandRequiresItsListedRole(AccessRole role, String commands) {
     assertThat(

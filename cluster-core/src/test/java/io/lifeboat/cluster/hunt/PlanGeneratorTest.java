@@ -43,7 +43,9 @@ class PlanGeneratorTest {
       events.add(step.fields().get("when"));
     }
 
-    assertThat(words).containsExactlyInAnyOrderElementsOf(StepKinds.names());
+    Set<String> expected = new HashSet<>(StepKinds.names());
+    Moves.LEFT_OUT.forEach(kind -> expected.remove(kind.word()));
+    assertThat(words).containsExactlyInAnyOrderElementsOf(expected);
     assertThat(events).containsAll(List.of(EventKind.values()));
   }
 

@@ -107,6 +107,7 @@ class PendingCommandsTest {
           NemesisCommand.SlowDisk _,
           NemesisCommand.StarveHost _,
           NemesisCommand.TearStore _,
+          NemesisCommand.DeleteWal _,
           NemesisCommand.WipeDisk _,
           NemesisCommand.ApplyWrongly _,
           LogbookCommand _ ->

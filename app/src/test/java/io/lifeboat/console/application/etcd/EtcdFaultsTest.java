@@ -6,15 +6,20 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.command.CommandSupport;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.TroubleSign;
+import io.lifeboat.console.application.healing.HealingProcedure;
+import io.lifeboat.console.application.healing.NodeRepair;
 import io.lifeboat.console.application.http.Programs;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
@@ -23,12 +28,20 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The faults of etcd's machines, as its own metrics and an operator's tools show them. */
 @Tag("integration")
@@ -74,6 +87,80 @@ class EtcdFaultsTest {
       etcd.type(REMOVE_N2);
       etcd.awaitState(
           state -> state.faults().isEmpty() && !isRaised(AlarmKind.HIGH_FSYNC_DURATIONS, state));
+    }
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void memberWithoutWalServesUntilItStopsAndIsRepaired() throws Exception {
+    try (EtcdTerminal etcd = new EtcdTerminal(home, 3)) {
+      Queue<Fact.OutputSampled> samples = new ConcurrentLinkedQueue<>();
+      var _ =
+          etcd.cluster.subscribe(
+              record -> {
+                if (record.fact() instanceof Fact.OutputSampled f
+                    && f.sign() == TroubleSign.NO_FILES) {
+                  samples.add(f);
+                }
+              });
+      etcd.carryOut(new NemesisCommand.DeleteWal(N2));
+      assertThat(etcd.run(new NemesisCommand.DeleteWal(NodeId.of(3))).explanation())
+          .isEqualTo(Explanation.COPY_IS_NEEDED.of(NodeId.of(3)));
+      assertThat(etcd.run(new NemesisCommand.TearStore(NodeId.of(3), false)).explanation())
+          .isEqualTo(Explanation.LAST_SOUND_FILES.of());
+
+      await().atMost(Duration.ofMinutes(1)).until(() -> !samples.isEmpty());
+      Fact.OutputSampled sample = samples.element();
+      assertThat(sample.command()).isEqualTo("ls $LIFEBOAT_DATA/n2/member/wal");
+      assertThat(etcd.type(sample.command()).lines()).isEqualTo(sample.lines());
+      etcd.type("ETCDCTL_ENDPOINTS=$N2_CLIENT etcdctl put a 1");
+
+      etcd.carryOut(new OperatorCommand.StopNode(N2));
+      assertThat(etcd.run(new NemesisCommand.DeleteWal(N2))).isInstanceOf(Outcome.Fail.class);
+      assertThat(etcd.run(new OperatorCommand.StartNode(N2))).isInstanceOf(Outcome.Fail.class);
+      etcd.awaitState(state -> new EtcdAdapter().hasLostFiles(state.node(N2).orElseThrow()));
+
+      etcd.carryOut(Objects.requireNonNull(NodeRepair.of(N2, etcd.state())));
+      assertThat(etcd.type("ETCDCTL_ENDPOINTS=$N2_CLIENT etcdctl get a").lines())
+          .containsExactly("a", "1");
+      etcd.carryOut(new NemesisCommand.DeleteWal(NodeId.of(3)));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ATOMIX", "PAXOS"})
+  void otherEnginesHaveNoWalToDelete(EngineKind engine) {
+    assertThat(CommandSupport.of(engine).refusalReason(new NemesisCommand.DeleteWal(N2)))
+        .contains(Explanation.NEEDS_ETCD);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("slow")
+  @DisabledOnOs(OS.WINDOWS)
+  void healAllReplacesLeaderWithoutWal(boolean isKilled) throws Exception {
+    try (EtcdTerminal etcd = new EtcdTerminal(home, 3)) {
+      NodeId node = Objects.requireNonNull(etcd.state().service().leader());
+      etcd.carryOut(new NemesisCommand.DeleteWal(node));
+      if (isKilled) {
+        etcd.carryOut(new NemesisCommand.KillNode(node, 0));
+      }
+      etcd.awaitState(
+          state -> state.cluster().isDamaged(node) && state.faults().isEmpty() != isKilled);
+
+      HealingProcedure healing =
+          new HealingProcedure(etcd.state(), "", false, (_, _) -> true, System.nanoTime());
+      etcd.awaitState(
+          state -> {
+            healing.nextCommands(state, System.nanoTime()).forEach(etcd::run);
+            return healing.isFinished();
+          });
+
+      etcd.awaitState(healing::isNormal);
+      etcd.type("ls $LIFEBOAT_DATA/" + node + "/member/wal/*.wal");
+      etcd.carryOut(new OperatorCommand.RestartNode(node, 0));
+      etcd.carryOut(new OperatorCommand.SetWorkload(etcd.state().workload().withEnabled(false)));
+      assertThat(etcd.cluster.auditWrites().toCompletableFuture().join().lost()).isZero();
     }
   }
 

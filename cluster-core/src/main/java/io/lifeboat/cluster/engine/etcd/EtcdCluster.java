@@ -112,7 +112,7 @@ final class EtcdCluster implements ExternalCluster {
     repeat(SAMPLE_MS, hashes::sample);
     repeat(SAMPLE_MS, () -> readKeys(false));
     repeat(SAMPLE_MS, this::disarmIfDue);
-    repeat(MetricsScraper.PAUSE_MS, this::sampleFilesOfEnded);
+    repeat(MetricsScraper.PAUSE_MS, this::sampleFiles);
     repeat(MetricsScraper.PAUSE_MS, new MetricsScraper(this, setup.facts(), tls)::scrapeAll);
     reportSettings();
   }
@@ -133,10 +133,10 @@ final class EtcdCluster implements ExternalCluster {
             });
   }
 
-  private void sampleFilesOfEnded() {
+  private void sampleFiles() {
     list.nodes().stream()
-        .filter(node -> processes.containsKey(node) && find(node).isEmpty())
-        .forEach(node -> outputs.sampleFiles(node, setup.data().of(node)));
+        .filter(processes::containsKey)
+        .forEach(node -> outputs.sampleFiles(node, setup.data().of(node), find(node).isEmpty()));
   }
 
   boolean isClosed() {
@@ -426,6 +426,11 @@ final class EtcdCluster implements ExternalCluster {
   @Override
   public void tearStore(NodeId node) throws IOException {
     EtcdFiles.tearDatabase(setup.data().of(node));
+  }
+
+  @Override
+  public void deleteLog(NodeId node) throws IOException {
+    EtcdFiles.deleteLog(setup.data().of(node));
   }
 
   @Override

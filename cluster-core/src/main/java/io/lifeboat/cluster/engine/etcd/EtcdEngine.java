@@ -99,6 +99,8 @@ public final class EtcdEngine implements ExternalEngine {
       case NemesisCommand.SlowDisk _ -> Strace.installed().unavailableReason();
       case NemesisCommand.StarveHost _, NemesisCommand.FreezeNode _ ->
           Optional.of(Explanation.ETCD_CANNOT_SUSPEND).filter(_ -> File.separatorChar != '/');
+      case NemesisCommand.DeleteWal _ ->
+          Optional.of(Explanation.ETCD_CANNOT_DELETE).filter(_ -> File.separatorChar != '/');
       default -> Optional.empty();
     };
   }

@@ -51,6 +51,15 @@ final class EtcdFiles implements EngineFiles {
     }
   }
 
+  static void deleteLog(Path directory) throws IOException {
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(directory.resolve("member/wal"), "*.wal")) {
+      for (Path file : files) {
+        Files.deleteIfExists(file); // etcd purges old ones itself
+      }
+    }
+  }
+
   static boolean hasDatabase(Path directory) {
     return Files.exists(directory.resolve("member/snap/db"));
   }

@@ -10,12 +10,12 @@ import io.lifeboat.cluster.model.TroubleSign;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -171,12 +171,19 @@ final class OutputSampler {
     offer(node, TroubleSign.WRONG_VALUE, etcdctl(node) + "get " + key, () -> List.of(key, value));
   }
 
-  void sampleFiles(NodeId node, Path directory) {
-    offer(
-        node,
-        TroubleSign.NO_FILES,
-        "test -d $LIFEBOAT_DATA/" + directory.getFileName() + "/member/wal || echo no log",
-        () -> Files.isDirectory(directory.resolve("member/wal")) ? List.of() : List.of("no log"));
+  /** A member that runs may not have created the folder yet, but never creates it without a log. */
+  void sampleFiles(NodeId node, Path directory, boolean hasEnded) {
+    String typed = "$LIFEBOAT_DATA/" + directory.getFileName() + "/member/wal";
+    String[] names = directory.resolve("member/wal").toFile().list();
+    if (names == null && hasEnded) {
+      offer(
+          node,
+          TroubleSign.NO_FILES,
+          "test -d " + typed + " || echo no log",
+          () -> List.of("no log"));
+    } else if (names != null && Stream.of(names).noneMatch(name -> name.endsWith(".wal"))) {
+      offer(node, TroubleSign.NO_FILES, "ls " + typed, () -> Stream.of(names).sorted().toList());
+    }
   }
 
   void sampleProcess(EtcdMember member) {

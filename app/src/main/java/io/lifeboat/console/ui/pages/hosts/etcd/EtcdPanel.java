@@ -181,6 +181,7 @@ public final class EtcdPanel extends ScrollPane {
         actions.fault(CommandKind.SMALL_QUOTA, node),
         actions.fault(CommandKind.CORRUPT_STORE, node),
         actions.fault(CommandKind.TEAR_STORE, node),
+        actions.fault(CommandKind.DELETE_WAL, node),
         actions.fault(CommandKind.WIPE_DISK, node),
         actions.fault(CommandKind.REFUSE_CONNECTIONS, node));
   }
