@@ -39,6 +39,14 @@ public interface CommandSupport {
     return Optional.empty();
   }
 
+  /**
+   * Why its members cannot be upgraded to a second program here, and what is needed; empty when
+   * they can. Only the first call may block.
+   */
+  default Optional<Phrase> upgradeObstacle() {
+    return Optional.of(Explanation.NO_SECOND_PROGRAM.of());
+  }
+
   /** Why this machine cannot carry out a command that the engine offers; empty when it can. */
   default Optional<Explanation> unavailableReason(Command command) {
     return Optional.empty();

@@ -48,6 +48,12 @@ public enum Explanation implements Template {
   ETCD_MISSING_PACKAGE(
       "etcd is not on the PATH; install it with “{0}”, or name it with --etcd PATH"),
   ETCD_NOT_USABLE("{0} is not an etcd of version 3.4 or later"),
+  NO_SECOND_PROGRAM("this engine is part of Lifeboat, and has no second program to upgrade to"),
+  ETCD_NO_NEW_PROGRAM(
+      "an upgrade needs a second etcd that is one minor version newer; start Lifeboat with"
+          + " --new-etcd PATH"),
+  ETCD_NOT_NEXT_VERSION("an upgrade from etcd {0} needs a version {1}, but --new-etcd names {2}"),
+  ETCD_BAD_PROGRAM("--program takes old or new, not “{0}”"),
   ETCD_ONLY_HERE("etcd runs only on this machine, not on other hosts"),
   ETCD_NO_PORTS("no free ports were found for etcd on 127.0.0.1"),
   ETCD_PORT_TAKEN(

@@ -468,6 +468,7 @@ public sealed interface Fact {
   /**
    * The program that the members run, and the settings of all nodes that can become members.
    *
+   * @param version that of the program that they start with; see {@link VersionsObserved}
    * @param directory the cluster's data directory
    */
   @JsonTypeName("member-settings")

@@ -26,6 +26,9 @@ public enum EngineKind {
   /** The system property with the path of etcd, if it is not the one on the PATH. */
   public static final String ETCD_PATH = "lifeboat.etcd";
 
+  /** The system property with the path of a newer etcd, to which members can be upgraded. */
+  public static final String NEW_ETCD_PATH = "lifeboat.etcd.new";
+
   private final Algorithm algorithm;
 
   @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable

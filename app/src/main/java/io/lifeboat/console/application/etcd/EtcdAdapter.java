@@ -10,6 +10,7 @@ import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -64,7 +65,11 @@ public final class EtcdAdapter implements EngineAdapter {
         .map(
             environment ->
                 environment.withCredentials(
-                    EtcdctlCommands.forVersion(lines, environment.setUp().version())))
+                    EtcdctlCommands.forVersion(
+                        lines,
+                        Objects.requireNonNullElse(
+                            state.run().deployment().external().clusterVersion(),
+                            environment.setUp().version()))))
         .orElse(lines);
   }
 

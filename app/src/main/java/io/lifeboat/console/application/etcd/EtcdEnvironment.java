@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -23,6 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a terminal or Prometheus needs to reach an etcd cluster. */
 public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
@@ -115,19 +117,36 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
     return variables;
   }
 
-  /** The etcdctl that fits an etcd named with {@code --etcd} is in the same folder. */
   ShellEnvironment forShell() {
     Text tools = Text.of(EtcdMsg.SHELL_TOOLS);
     return new ShellEnvironment(
         variables(),
         List.of("ETCDCTL_"),
-        Stream.ofNullable(System.getProperty(EngineKind.ETCD_PATH))
-            .map(named -> Path.of(named).toAbsolutePath())
-            .map(named -> Files.isDirectory(named) ? named : named.resolveSibling(""))
-            .toList(),
+        toolFolders(
+            System.getProperty(EngineKind.ETCD_PATH),
+            System.getProperty(EngineKind.NEW_ETCD_PATH),
+            Objects.requireNonNullElse(System.getenv("PATH"), "")),
         credentials().isEmpty()
             ? List.of(tools)
             : List.of(tools, Text.of(EtcdMsg.SHELL_TLS, TLS_FLAGS.strip())));
+  }
+
+  /**
+   * The tools that fit a named etcd are in its folder. Those of the newer one must not hide the
+   * older ones, which fit the cluster until it is upgraded; they add what is missing, such as
+   * etcdutl.
+   */
+  static List<Path> toolFolders(@Nullable String old, @Nullable String newer, String searchPath) {
+    Stream<String> first =
+        old == null && newer != null
+            ? Stream.of(searchPath.split(File.pathSeparator, -1))
+                .filter(each -> new File(each).isAbsolute() && new File(each, "etcdctl").isFile())
+                .limit(1)
+            : Stream.ofNullable(old);
+    return Stream.concat(first, Stream.ofNullable(newer))
+        .map(named -> Path.of(named).toAbsolutePath())
+        .map(named -> Files.isDirectory(named) ? named : named.resolveSibling(""))
+        .toList();
   }
 
   /** The client's files by the names of their flags, in upper case; none without TLS. */

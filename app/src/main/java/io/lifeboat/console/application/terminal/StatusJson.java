@@ -30,9 +30,7 @@ final class StatusJson {
     NodeId leader = state.service().leader();
     root.put("leader", leader == null ? null : leader.value()).put("term", state.service().term());
     ArrayNode nodes = root.putArray("nodes");
-    state
-        .remainingNodes()
-        .forEach(node -> describe(node, ReplicaChecksum.of(state, node), nodes.addObject()));
+    state.remainingNodes().forEach(node -> describe(node, state, nodes.addObject()));
     state
         .storeUse()
         .ifPresentOrElse(
@@ -64,10 +62,12 @@ final class StatusJson {
           .put("cleared", alarm.clearedMicros() != null)
           .put("title", messages.format(alarm.title()));
     }
+    root.put("clusterVersion", state.run().deployment().external().clusterVersion());
     return JsonMappers.INDENTED.writeValueAsString(root);
   }
 
-  private static void describe(ObservedNode node, ReplicaChecksum checksum, ObjectNode row) {
+  private static void describe(ObservedNode node, ConsoleState state, ObjectNode row) {
+    ReplicaChecksum checksum = ReplicaChecksum.of(state, node);
     row.put("node", node.node().value())
         .put("status", kebabCase(node.status()))
         .put("available", node.isAvailable() && !node.cutOff());
@@ -79,5 +79,6 @@ final class StatusJson {
       row.putNull("role").putNull("term").putNull("index");
     }
     row.put("checksum", checksum.digits()).put("replica", kebabCase(checksum.standing()));
+    row.put("version", state.run().deployment().external().memberVersions().get(node.node()));
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.terminal;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
@@ -16,6 +17,7 @@ import io.lifeboat.console.application.text.TerminalMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -28,6 +30,7 @@ final class StatusTable {
   static String format(ConsoleState state, Messages messages) {
     List<String> lines =
         new ArrayList<>(List.of(messages.format(Headline.of(state).sentence()), ""));
+    ExternalState external = state.run().deployment().external();
     List<List<String>> rows = new ArrayList<>();
     rows.add(
         Stream.of(
@@ -35,7 +38,8 @@ final class StatusTable {
                 TerminalMsg.ROLE,
                 TerminalMsg.TERM,
                 TerminalMsg.INDEX,
-                TerminalMsg.CHECKSUM)
+                TerminalMsg.CHECKSUM,
+                TerminalMsg.VERSION)
             .map(messages::get)
             .toList());
     for (ObservedNode node : state.remainingNodes()) {
@@ -45,11 +49,17 @@ final class StatusTable {
               messages.format(NodeFormatter.role(node)),
               hasFigures(node) ? String.valueOf(node.term()) : NONE,
               hasFigures(node) ? String.valueOf(node.commitIndex()) : NONE,
-              messages.format(ReplicaChecksum.of(state, node).brief())));
+              messages.format(ReplicaChecksum.of(state, node).brief()),
+              external.memberVersions().getOrDefault(node.node(), NONE)));
+    }
+    if (external.memberVersions().isEmpty()) {
+      rows.replaceAll(row -> row.subList(0, row.size() - 1));
     }
     Columns.formatTable(rows, column -> column == 2 || column == 3)
         .forEach(row -> lines.add(row.stripTrailing()));
     lines.add("");
+    Optional.ofNullable(external.clusterVersion())
+        .ifPresent(version -> lines.add(messages.get(TerminalMsg.CLUSTER_VERSION, version)));
     state.storeUse().ifPresent(use -> lines.add(messages.format(use.describe())));
     lines.add(messages.get(TerminalMsg.DEGRADATION, orNone(degradeSwitches(state))));
     lines.add(messages.get(TerminalMsg.SWITCHES, orNone(switchesOn(state))));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Reads {@code --engine}, {@code --algorithm} and {@code --etcd}. */
+/** Reads {@code --engine}, {@code --algorithm}, {@code --etcd} and {@code --new-etcd}. */
 public final class EngineOptions {
   @Option(names = "--engine", paramLabel = "NAME", description = "${cli.option-engine}")
   private @Nullable EngineKind engine;
@@ -28,9 +28,15 @@ public final class EngineOptions {
     @Option(names = "--etcd", paramLabel = "PATH", description = "${etcd.option-etcd}")
     private @Nullable String path;
 
+    @Option(names = "--new-etcd", paramLabel = "PATH", description = "${etcd.option-new-etcd}")
+    private @Nullable String newPath;
+
     public void apply() throws UserErrorException {
       if (path != null) {
         System.setProperty(EngineKind.ETCD_PATH, PathArgument.of(path).toString());
+      }
+      if (newPath != null) {
+        System.setProperty(EngineKind.NEW_ETCD_PATH, PathArgument.of(newPath).toString());
       }
     }
   }

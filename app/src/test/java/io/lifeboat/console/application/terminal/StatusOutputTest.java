@@ -11,6 +11,7 @@ import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -62,6 +63,24 @@ class StatusOutputTest {
     }
     assertThat(table(trainee.state())).doesNotContain("Store");
     assertThat(json(trainee.state()).get("store").isNull()).isTrue();
+  }
+
+  @Test
+  void showsVersionsOnceTheyAreKnown() {
+    Facts facts = Facts.healthyEtcd(3);
+    assertThat(table(facts.state())).doesNotContainIgnoringCase("version");
+    assertThat(json(facts.state()).get("clusterVersion").isNull()).isTrue();
+
+    Map<NodeId, String> versions = Map.of(NodeId.of(1), "3.5.30", N3, "3.4.23");
+    ConsoleState state = facts.add(new Fact.VersionsObserved(versions, "3.4.0")).state();
+    assertThat(table(state).lines())
+        .contains("Cluster version: 3.4.0")
+        .anyMatch(line -> line.matches("n1 .* 3\\.5\\.30"))
+        .anyMatch(line -> line.matches("n2 .* –"));
+    assertThat(json(state).propertyNames()).last().isEqualTo("clusterVersion");
+    assertThat(json(state).get("clusterVersion").asString()).isEqualTo("3.4.0");
+    assertThat(json(state).get("nodes").findValues("version"))
+        .hasToString("[\"3.5.30\", null, \"3.4.23\"]");
   }
 
   @Test

@@ -93,7 +93,7 @@ final class ClientTls implements ExternalCluster.Certificates {
                 "--cert-file=" + file(node + ".crt"),
                 "--key-file=" + file(node + ".key")));
     // Since 3.5, the gateway of the plain port may reach its own server through the TLS port.
-    if (!program.version().startsWith("3.4.")) {
+    if (program.minor() >= 5) {
       flags.add("--client-cert-file=" + file("client.crt"));
       flags.add("--client-key-file=" + file("client.key"));
     }

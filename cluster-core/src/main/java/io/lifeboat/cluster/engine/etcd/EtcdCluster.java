@@ -55,7 +55,7 @@ final class EtcdCluster implements ExternalCluster {
   final OutputSampler outputs;
   final ObservedVersions versions;
   private final ExternalSetup setup;
-  private final EtcdProgram program;
+  private final MemberPrograms programs;
   private final @Nullable ClientTls tls;
   private final Set<NodeId> hasRun = new HashSet<>();
   private final MemberFlags flags;
@@ -76,9 +76,9 @@ final class EtcdCluster implements ExternalCluster {
   private volatile @Nullable HistoryListener listener;
   private volatile boolean closed;
 
-  EtcdCluster(ExternalSetup setup, EtcdProgram program) throws IOException {
+  EtcdCluster(ExternalSetup setup, MemberPrograms programs) throws IOException {
     this.setup = setup;
-    this.program = program;
+    this.programs = programs;
     boolean hasTls = setup.config().tolerance().isSecure();
     this.outputs = new OutputSampler(setup.facts(), hasTls);
     this.versions = new ObservedVersions(setup.facts());
@@ -258,7 +258,7 @@ final class EtcdCluster implements ExternalCluster {
           .facts()
           .offer(
               FactRecord.CONDUCTOR,
-              new Fact.MembersSetUp(program.version(), setup.data().root().toString(), nodes));
+              new Fact.MembersSetUp(programs.old.version(), setup.data().root().toString(), nodes));
     }
   }
 
@@ -319,7 +319,13 @@ final class EtcdCluster implements ExternalCluster {
 
   @Override
   public void setFlags(NodeId node, List<String> arguments) throws IOException {
-    flags.choose(node, arguments);
+    Map<String, String> parsed = MemberFlags.parse(arguments);
+    String word = parsed.remove(MemberFlags.PROGRAM);
+    EtcdProgram program = word == null ? null : programs.named(word);
+    flags.choose(node, parsed);
+    if (program != null) {
+      programs.choose(node, program);
+    }
   }
 
   @Override
@@ -360,6 +366,13 @@ final class EtcdCluster implements ExternalCluster {
     }
   }
 
+  /** A restored member has a new ID too, but it has files. */
+  private boolean isNewMember(NodeSetup node) throws IOException {
+    return list.find(node.node()).filter(entry -> !launchedIds.contains(entry.id())).isPresent()
+        && list.wasAddedLater(node.node())
+        && !new EtcdFiles().hasLog(node.directory());
+  }
+
   /** One start at a time, so that each knows which other members run. */
   private synchronized EtcdMember launch(NodeSetup node) throws IOException {
     ports.requireFree(node.node());
@@ -384,6 +397,7 @@ final class EtcdCluster implements ExternalCluster {
       setup.facts().offer(FactRecord.CONDUCTOR, new Fact.StoreDiscarded(node.node()));
     }
     hasRun.add(node.node());
+    EtcdProgram program = programs.takeStart(node.node(), isNewMember(node), versions.ofCluster());
     List<String> arguments = new ArrayList<>(start.arguments());
     if (tls != null) {
       arguments.addAll(tls.enrol(node.node(), program));
@@ -470,13 +484,16 @@ final class EtcdCluster implements ExternalCluster {
             .map(MemberList.Entry::node)
             .filter(other -> !connected.contains(other))
             .toList();
-    boolean isChecked =
-        others.stream()
-            .filter(other -> connected.contains(other.node()))
-            .anyMatch(other -> flags.additionalFlags(other.node()).checksReconfiguration());
-    return isChecked && others.size() - absent.size() < program.votersNeededToAdd(others.size())
-        ? Optional.of(Explanation.ETCD_REPAIR_NEEDS_VOTERS.of(node, program.version(), absent))
-        : Optional.empty();
+    // Any of them may lead by then, so the strictest one counts.
+    return others.stream()
+        .map(MemberList.Entry::node)
+        .filter(
+            other ->
+                connected.contains(other) && flags.additionalFlags(other).checksReconfiguration())
+        .map(programs::of)
+        .filter(program -> others.size() - absent.size() < program.votersNeededToAdd(others.size()))
+        .findFirst()
+        .map(program -> Explanation.ETCD_REPAIR_NEEDS_VOTERS.of(node, program.version(), absent));
   }
 
   // The quota

@@ -17,10 +17,16 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.File;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Raft, as implemented by the etcd that is installed on this machine. */
 public final class EtcdEngine implements ExternalEngine {
+  /** By the two paths. A program that is not usable would otherwise be started at each call. */
+  private final Map<List<String>, Optional<Phrase>> obstacles = new ConcurrentHashMap<>();
+
   @Override
   public EngineKind kind() {
     return EngineKind.ETCD;
@@ -86,11 +92,28 @@ public final class EtcdEngine implements ExternalEngine {
   @Override
   public Optional<Phrase> unavailableReason() {
     try {
-      EtcdProgram.find();
+      MemberPrograms.find();
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(Phrase.of(e));
     }
+  }
+
+  @Override
+  public Optional<Phrase> upgradeObstacle() {
+    String newer = System.getProperty(EngineKind.NEW_ETCD_PATH);
+    if (newer == null) {
+      return Optional.of(Explanation.ETCD_NO_NEW_PROGRAM.of());
+    }
+    return obstacles.computeIfAbsent(
+        List.of(System.getProperty(EngineKind.ETCD_PATH, ""), newer),
+        _ -> {
+          try {
+            return MemberPrograms.find().upgradeObstacle();
+          } catch (IOException e) {
+            return Optional.of(Phrase.of(e));
+          }
+        });
   }
 
   @Override
@@ -112,6 +135,6 @@ public final class EtcdEngine implements ExternalEngine {
 
   @Override
   public ExternalCluster prepare(ExternalSetup setup) throws IOException {
-    return new EtcdCluster(setup, EtcdProgram.find());
+    return new EtcdCluster(setup, MemberPrograms.find());
   }
 }

@@ -111,13 +111,21 @@ record EtcdProgram(Path path, String version) {
     }
   }
 
+  int minor() {
+    return minor(version);
+  }
+
+  static int minor(String version) {
+    return Integer.parseInt(version.split("\\D+", -1)[1]);
+  }
+
   /**
    * How many voters must be connected when a member is added. It was all of them before 3.5.30 and
    * 3.6.11, and is a quorum of the larger cluster since.
    */
   int votersNeededToAdd(int voters) {
     String[] parts = version.split("\\D+", -1);
-    int minor = Integer.parseInt(parts[1]);
+    int minor = minor();
     int patch = parts[2].matches("\\d{1,4}") ? Integer.parseInt(parts[2]) : 0;
     boolean isLenient = minor > 6 || (minor == 6 && patch >= 11) || (minor == 5 && patch >= 30);
     return isLenient ? Math.min(voters, (voters + 1) / 2 + 1) : voters;

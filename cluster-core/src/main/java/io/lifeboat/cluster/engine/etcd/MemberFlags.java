@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * are accepted that name no other file, port or host. Thread-safe.
  */
 final class MemberFlags {
+  /** Lifeboat's own flag, which etcd never sees. */
+  static final String PROGRAM = "program";
+
   private static final String DATA_DIR = "data-dir";
   private static final String FORCE_NEW_CLUSTER = "force-new-cluster";
   private static final String INITIAL_CLUSTER = "initial-cluster";
@@ -101,8 +104,8 @@ final class MemberFlags {
     this.list = list;
   }
 
-  synchronized void choose(NodeId node, List<String> arguments) throws IOException {
-    Map<String, String> flags = parse(arguments);
+  synchronized void choose(NodeId node, Map<String, String> parsed) throws IOException {
+    Map<String, String> flags = new LinkedHashMap<>(parsed);
     for (Map.Entry<String, String> own : ownValues(node).entrySet()) {
       String given = flags.remove(own.getKey());
       if (given != null && !given.equals(own.getValue())) {
@@ -163,6 +166,7 @@ final class MemberFlags {
         value = value != null ? value : rest.hasNext() ? rest.next() : "";
         isValid =
             name.equals(DATA_DIR)
+                || name.equals(PROGRAM)
                 || name.equals(INITIAL_CLUSTER)
                 || FIXED.contains(name)
                 || (WITH_VALUE.contains(name) && PLAIN_VALUE.matcher(value).matches());
@@ -171,7 +175,7 @@ final class MemberFlags {
         throw new ExplainedIOException(
             Explanation.ETCD_BAD_FLAG.of(
                 argument,
-                Stream.of(FIXED, WITH_VALUE, SWITCHES)
+                Stream.of(FIXED, WITH_VALUE, SWITCHES, List.of(PROGRAM))
                     .flatMap(List::stream)
                     .map(each -> "--" + each)
                     .toList()));

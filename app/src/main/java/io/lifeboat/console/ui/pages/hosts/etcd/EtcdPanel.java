@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.etcd.EtcdEnvironment;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
+import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
@@ -67,6 +68,7 @@ public final class EtcdPanel extends ScrollPane {
             display,
             i18n,
             List.of(
+                EtcdMsg.COLUMN_VERSION,
                 EtcdMsg.COLUMN_ID,
                 EtcdMsg.COLUMN_CLIENT,
                 EtcdMsg.COLUMN_PEER,
@@ -116,16 +118,22 @@ public final class EtcdPanel extends ScrollPane {
   }
 
   public void show(ConsoleState state) {
-    EtcdEnvironment.of(state).ifPresent(this::show);
+    EtcdEnvironment.of(state).ifPresent(each -> show(each, state.run().deployment().external()));
     flagsLabel.setText(i18n.text(EtcdMsg.FLAGS, selected()));
     buttons.show();
   }
 
-  private void show(EtcdEnvironment environment) {
+  private void show(EtcdEnvironment environment, ExternalState etcd) {
     boolean runs = !actions.isRecording() && display.latest().phase() != Phase.STOPPED;
     Stream.of(endpoints, copies, files).forEach(forTerminal -> Labels.setShown(forTerminal, runs));
+    List<String> all = etcd.memberVersions().values().stream().distinct().sorted().toList();
+    // A recording may be older than the fact with the members' own versions.
+    Object programs = all.isEmpty() ? environment.setUp().version() : all;
+    String cluster = etcd.clusterVersion();
     summary.setText(
-        i18n.text(runs ? EtcdMsg.SUMMARY : EtcdMsg.SUMMARY_PAST, environment.setUp().version()));
+        i18n.text(
+            runs ? EtcdMsg.SUMMARY : EtcdMsg.SUMMARY_PAST,
+            cluster == null ? programs : Text.of(EtcdMsg.WITH_CLUSTER_VERSION, programs, cluster)));
     files.setText(i18n.text(EtcdMsg.FILES, environment.setUp().directory()));
     String line = environment.endpointsLine(EtcdEnvironment.Shell.usual());
     if (!line.equals(endpoints.getText())) {
@@ -137,6 +145,8 @@ public final class EtcdPanel extends ScrollPane {
         rows.put(
             each.node(),
             Map.of(
+                EtcdMsg.COLUMN_VERSION,
+                plain(etcd.memberVersions().getOrDefault(each.node(), "–")),
                 EtcdMsg.COLUMN_ID,
                 plain(Objects.requireNonNullElse(each.id(), "–")),
                 EtcdMsg.COLUMN_CLIENT,
