@@ -75,8 +75,8 @@ class StatusOutputTest {
     ConsoleState state = facts.add(new Fact.VersionsObserved(versions, "3.4.0")).state();
     assertThat(table(state).lines())
         .contains("Cluster version: 3.4.0")
-        .anyMatch(line -> line.matches("n1 .* 3\\.5\\.30"))
-        .anyMatch(line -> line.matches("n2 .* –"));
+        .anyMatch(line -> line.matches(" +n1 .* 3\\.5\\.30"))
+        .anyMatch(line -> line.matches(" +n2 .* –"));
     assertThat(json(state).propertyNames()).last().isEqualTo("clusterVersion");
     assertThat(json(state).get("clusterVersion").asString()).isEqualTo("3.4.0");
     assertThat(json(state).get("nodes").findValues("version"))
