@@ -48,6 +48,12 @@ public enum Explanation implements Template {
   ETCD_MISSING_PACKAGE(
       "etcd is not on the PATH; install it with “{0}”, or name it with --etcd PATH"),
   ETCD_NOT_USABLE("{0} is not an etcd of version 3.4 or later"),
+  NO_SECOND_PROGRAM("this engine is part of Lifeboat, and has no second program to upgrade to"),
+  ETCD_NO_NEW_PROGRAM(
+      "an upgrade needs a second etcd that is one minor version newer; start Lifeboat with"
+          + " --new-etcd PATH"),
+  ETCD_NOT_NEXT_VERSION("an upgrade from etcd {0} needs a version {1}, but --new-etcd names {2}"),
+  ETCD_BAD_PROGRAM("--program takes old or new, not “{0}”"),
   ETCD_ONLY_HERE("etcd runs only on this machine, not on other hosts"),
   ETCD_NO_PORTS("no free ports were found for etcd on 127.0.0.1"),
   ETCD_PORT_TAKEN(
@@ -66,6 +72,7 @@ public enum Explanation implements Template {
   ETCD_PRE_VOTE_FLAG("with etcd this is a flag; start a member with --pre-vote=false"),
   ETCD_NO_GUARDS("this switch belongs to Lifeboat's own engines; etcd runs unchanged"),
   ETCD_CANNOT_SUSPEND("this system cannot suspend an etcd process"),
+  ETCD_CANNOT_DELETE("this system cannot delete the files that an etcd process has open"),
   ETCD_TLS_AT_START(
       "etcd has TLS exactly if it starts at the tolerance level high; start a new cluster to change"
           + " that"),
@@ -78,6 +85,8 @@ public enum Explanation implements Template {
           + " kernel.yama.ptrace_scope, or give the container SYS_PTRACE"),
   HOST_STARVED("the process of {0} was stopped for {1#} ms"),
   STORE_TORN("the database file of {0} was cut short"),
+  WAL_DELETED("the WAL files of {0} were deleted"),
+  COPY_IS_NEEDED("without the files of {0}, fewer than a majority of intact copies would be left"),
   WRITER_ACTIVE("a client is already making the store grow"),
   WRITER_RUNS("a client keeps overwriting the keys under {0}"),
   WRITER_STOPPED("the writer of {0} was told to stop"),
