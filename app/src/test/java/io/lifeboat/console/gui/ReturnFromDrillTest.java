@@ -129,8 +129,7 @@ class ReturnFromDrillTest extends GuiTest {
     click("drill-leave");
     click("drill-leave-end");
     await("the debrief alone", () -> isThere("debrief-end") && !isThere("drill-leave-question"));
-    assertThat(onFx(() -> textOf("debrief-end")))
-        .isEqualTo("The trainee ended the drill with Finish.");
+    assertThat(onFx(() -> textOf("debrief-end"))).isEqualTo("The trainee finished the drill.");
   }
 
   @Test

@@ -106,8 +106,8 @@ public record ExternalState(
     return found;
   }
 
-  /** Where the members' own metrics are scraped, only their alerts page a trainee. */
+  /** With an external engine, only its own alerts page a trainee. */
   public boolean isPage(AlarmKind alarm) {
-    return metrics.isEmpty() || alarm.isAlert();
+    return setUp == null || alarm.isAlert();
   }
 }

@@ -48,7 +48,11 @@ public final class ServiceJudge {
         available,
         quorum,
         margin,
-        !state.ledger.hidden() || state.reachability.isComplete() || margin < 0,
+        // A single voter has no peer whose silence it could report.
+        !state.ledger.hidden()
+            || state.reachability.isComplete()
+            || margin < 0
+            || (ready && voters == 1),
         downSinceMicros);
   }
 
