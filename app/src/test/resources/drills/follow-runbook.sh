@@ -1,17 +1,7 @@
 # shellcheck shell=bash disable=SC2009
-# Follows docs/operating/etcd-runbook.md, and knows nothing but the page. The test puts the runbook's e and c first.
-all() { e --endpoints="$ENDPOINTS" "$@"; }
-url() { printenv "N${1#n}_CLIENT"; }
-on() { e --endpoints="$(url "$1")" "${@:2}"; }
-retry() { for _ in $(seq 20); do "$@" && return; sleep 1; done; }
-members() { awk -F', ' "$1"' {print "n" substr($1, length($1))}' <<<"$status"; }
-id_of() { on "$healthy" member list | grep ", $1," | cut -d, -f1; }
-revision() { all get any -w fields | awk '/"Revision"/ {print $3}'; }
+# Follows docs/operating/etcd-runbook.md, and knows nothing but the page.
 state() { ps -A -ww -o stat,args | grep "[d]ata-dir=$LIFEBOAT_DATA/$1" | cut -c1; }
 quick_flushes() { c "$(url "$1")/metrics" | grep '^etcd_disk_wal_fsync.*"0.128"'; }
-answer() { lifeboat task answer "$@"; }
-add() { retry on "$healthy" member add "$1" --peer-urls="$(printenv "N${1#n}_PEER")"; lifeboat member start "$1"; }
-replace() { retry on "$healthy" member remove "$(id_of "$1")"; add n4; }
 move_leader() { retry all move-leader "$(id_of "$healthy")"; }
 
 slow_requests() {

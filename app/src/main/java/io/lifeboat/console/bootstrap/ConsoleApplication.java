@@ -401,7 +401,7 @@ public final class ConsoleApplication {
     }
     return new WindowRole.OtherClusters(
         choice -> replace(current -> sessions.replaceOwn(current, choice)),
-        drill -> drills.start(drill, DrillController.randomSeed()),
+        drill -> drills.start(drill),
         this::demonstrate,
         interrupted);
   }

@@ -167,6 +167,39 @@ class DrillByClicksTest extends GuiTest {
   }
 
   @Test
+  @Timeout(value = 300, unit = TimeUnit.SECONDS)
+  void postponesChangeBecauseOfItsWeakness() throws Exception {
+    openConsole();
+    click("show-drills");
+    until("the drills", () -> isThere("drill-offer-move-a-node"));
+    onFx(
+        () -> {
+          ((TextField) find("drill-seed")).setText("9"); // n2 is behind
+          return null;
+        });
+    reveal("drill-start-move-a-node");
+    click("drill-start-move-a-node");
+    until("the briefing", () -> isThere("drill-begin"));
+    click("drill-begin");
+    until("the open window", () -> isThere("drill-postpone"));
+    assertThat(onFx(() -> find("drill-postpone").isDisabled())).isTrue();
+
+    click("drill-kind");
+    type("behind");
+    await("the weakness", () -> kind("a follower is far behind") != null);
+    pointAtRest("the kind", () -> kind("a follower is far behind"));
+    clickHere();
+    click("drill-node-n2");
+    click("drill-postpone");
+    await("the question", () -> isThere("drill-finish-confirm"));
+    assertThat(textOf("drill-finish-question")).contains("far behind (n2)");
+    click("drill-finish-confirm");
+
+    until("the debrief", () -> isThere("debrief-verdict"));
+    assertThat(textOf("debrief-verdict")).startsWith("Passed");
+  }
+
+  @Test
   @Tag("slow")
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
   void playsOnCallWithPause() throws Exception {

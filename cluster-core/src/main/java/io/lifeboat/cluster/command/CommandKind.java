@@ -214,8 +214,7 @@ public enum CommandKind {
   DELETE_WAL(on(NODE, NemesisCommand.DeleteWal.class).when(RUNNING, INTACT_MAJORITY)),
   GROW_STORE(
       on(CLUSTER, NemesisCommand.GrowStore.class)
-          .takes(
-              whole("megabytes", 0, 1_000, 0), whole("bytesPerSecond", 8_000, 2_000_000, 256_000))),
+          .takes(whole("megabytes", 0, 1_000, 0), whole("bytesPerSecond", 0, 2_000_000, 256_000))),
 
   // Healing
   RENEW_CERTIFICATES(on(CLUSTER, OperatorCommand.RenewCertificates.class).when(TLS)),

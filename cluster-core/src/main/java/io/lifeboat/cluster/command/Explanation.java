@@ -89,6 +89,7 @@ public enum Explanation implements Template {
   COPY_IS_NEEDED("without the files of {0}, fewer than a majority of intact copies would be left"),
   WRITER_ACTIVE("a client is already making the store grow"),
   WRITER_RUNS("a client keeps overwriting the keys under {0}"),
+  IMPORT_ENDED("the import below {0} has ended"),
   WRITER_STOPPED("the writer of {0} was told to stop"),
   CERTIFICATE_REPLACED("{0} serves a new certificate"),
   ETCD_EXITED("etcd exited: {0}"),

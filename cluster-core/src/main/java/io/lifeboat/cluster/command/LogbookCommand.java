@@ -154,6 +154,8 @@ public sealed interface LogbookCommand extends Command {
     /** A malfunction could not be caused, so the drill has no score. */
     NO_FAULT,
     /** The trainee handed the cluster over, to be judged as it is. */
-    FINISHED
+    FINISHED,
+    /** The trainee put a planned change off. The last diagnosis is the reason. */
+    POSTPONED
   }
 }

@@ -95,6 +95,7 @@ public sealed interface NemesisCommand extends Command {
    * grows.
    *
    * @param megabytes what it writes at once, before it keeps to its rate
+   * @param bytesPerSecond 0 for an import, whose command and fault end with its last write
    */
   @JsonTypeName("grow-store")
   record GrowStore(int megabytes, int bytesPerSecond, long durationMs) implements Inject {

@@ -87,13 +87,14 @@ public record StoreFaults(
         .thenRunAsync(
             () -> faults.markVerified(fault.id(), Explanation.WRITER_RUNS.of(writer.prefix())),
             context::run);
-    writer
-        .stopped()
-        .thenRunAsync(
-            () ->
-                faults.markCompleted(
-                    fault.id(), Explanation.WRITER_STOPPED.of(writer.prefix()), null),
-            context::run);
-    return Outcomes.ok();
+    boolean isImport = command.bytesPerSecond() == 0;
+    Explanation end = isImport ? Explanation.IMPORT_ENDED : Explanation.WRITER_STOPPED;
+    CompletableFuture<Void> ended =
+        writer
+            .stopped()
+            .thenRunAsync(
+                () -> faults.markCompleted(fault.id(), end.of(writer.prefix()), null),
+                context::run);
+    return isImport ? ended.handle((_, _) -> Outcome.Ok.PLAIN) : Outcomes.ok();
   }
 }

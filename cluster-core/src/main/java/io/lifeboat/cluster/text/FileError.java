@@ -34,6 +34,10 @@ public enum FileError implements Template {
   EVENT_MISSING("\"{0}\" needs \"{1}\" in this step or an earlier one"),
   NO_PEER("the event \"{0}\" has no second node"),
   TARGET_TWICE("\"{0}\" is named twice"),
+  A_FLAG("a flag with its value, such as \"--snapshot-count=5000\""),
+  MAY_DRAW_NONE(
+      "with \"{0}\", a seed may draw no malfunction, which needs a task with the standard"
+          + " \"changed\""),
   NOT_CERTAIN("\"{0}\" is not certain to break in this drill"),
   NO_MINORITY("a minority of {0} has no nodes"),
   NO_EFFECT("nothing is to happen on the links"),

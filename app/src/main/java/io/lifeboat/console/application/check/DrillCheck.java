@@ -141,7 +141,8 @@ final class DrillCheck {
         standard instanceof Standard.KeyHas
             || standard instanceof Standard.KeyNames
             || standard instanceof Standard.HasSpace
-            || standard instanceof Standard.Healthy;
+            || standard instanceof Standard.Healthy
+            || (standard instanceof Standard.Changed asks && asks.change().needsExternalEngine());
     if (needsExternalStore && !cluster.engine().isExternal()) {
       diagnostics.warning(task, Text.of(CheckMsg.STANDARD_NEEDS_ENGINE, cluster.engine().word()));
     }

@@ -100,7 +100,7 @@ public record TraineeProgress(
           case null -> Stage.RUNNING;
           case GIVEN_UP -> Stage.ENDED_EARLY;
           case NO_FAULT -> Stage.FAILED;
-          case DONE, FINISHED, TIME_OVER, DATA_AT_RISK ->
+          case DONE, FINISHED, POSTPONED, TIME_OVER, DATA_AT_RISK ->
               score.passed() ? Stage.FINISHED : Stage.NOT_PASSED;
         },
         open.isEmpty() ? null : open.getLast().task().id(),

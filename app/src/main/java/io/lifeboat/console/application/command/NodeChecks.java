@@ -27,6 +27,9 @@ final class NodeChecks {
 
   static Availability checkRollingRestart(
       OperatorCommand.RollingRestart command, ConsoleState state) {
+    if (state.ledger().isInPlannedChange()) {
+      return refused(FailReason.NOT_ALLOWED, FactsMsg.CANNOT_IN_PLANNED_CHANGE);
+    }
     if (state.links().hasBlockedLinkAmong(List.copyOf(state.cluster().presentNodes()))) {
       return refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_LINKS_CUT);
     }

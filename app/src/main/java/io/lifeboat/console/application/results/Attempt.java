@@ -75,6 +75,7 @@ public record Attempt(String file, DrillResult result, boolean wasPaused, boolea
             switch (score().end()) {
               case null -> ResultMsg.END_UNFINISHED;
               case DONE, FINISHED -> ResultMsg.END_DONE;
+              case POSTPONED -> ResultMsg.END_POSTPONED;
               case TIME_OVER -> ResultMsg.END_TIME_OVER;
               case DATA_AT_RISK -> ResultMsg.END_DATA_AT_RISK;
               case GIVEN_UP, NO_FAULT -> ResultMsg.END_GIVEN_UP;

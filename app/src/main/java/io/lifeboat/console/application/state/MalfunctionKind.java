@@ -27,6 +27,7 @@ public enum MalfunctionKind {
   LINK_LOSSY(Family.NETWORK, true),
   LINK_SLOW(Family.NETWORK, true),
   LINK_FLAPPING(Family.NETWORK, true),
+  NODE_BEHIND(Family.NETWORK, true),
   LEADER_FLAPPING(Family.ELECTION, false),
   SPLIT_VOTE(Family.ELECTION, false),
   SILENT_CHANGE(Family.DATA, true),
@@ -39,6 +40,7 @@ public enum MalfunctionKind {
   HOST_STARVED(Family.DISK, true),
   QUOTA_EXCEEDED(Family.DISK, false),
   STORE_GROWTH(Family.DISK, false),
+  STORE_NEARLY_FULL(Family.DISK, false),
   OVERLOAD(Family.CLIENTS, false),
   RETRY_STORM(Family.CLIENTS, false),
   SLOW_CLIENT(Family.CLIENTS, false),
@@ -85,13 +87,20 @@ public enum MalfunctionKind {
 
   /** Whether it lies between two nodes. */
   public boolean isOnLink() {
-    return family == Family.NETWORK && this != PARTITION;
+    return family == Family.NETWORK && this != PARTITION && this != NODE_BEHIND;
   }
 
   /** The other kinds would only repeat another choice, or do not exist on most engines. */
   public boolean isUsualChoice() {
     return switch (this) {
-      case LEADER_KILLED, NODE_STOPPED, QUOTA_EXCEEDED, HOST_STARVED, STORE_GROWTH -> false;
+      case LEADER_KILLED,
+          NODE_STOPPED,
+          QUOTA_EXCEEDED,
+          HOST_STARVED,
+          STORE_GROWTH,
+          STORE_NEARLY_FULL,
+          NODE_BEHIND ->
+          false;
       default -> true;
     };
   }
@@ -168,7 +177,7 @@ public enum MalfunctionKind {
           case NemesisCommand.ChangeState _ -> SILENT_CHANGE;
           case NemesisCommand.ApplyWrongly _ -> SOFTWARE_BUG;
           case NemesisCommand.DamageFiles _, NemesisCommand.TearStore _ -> FILE_DAMAGE;
-          case NemesisCommand.WipeDisk _ -> DISK_WIPED;
+          case NemesisCommand.WipeDisk _, NemesisCommand.DeleteWal _ -> DISK_WIPED;
           case NemesisCommand.SlowDisk _ -> DISK_SLOW;
           case NemesisCommand.StarveHost _ -> HOST_STARVED;
           case NemesisCommand.GrowStore _ -> STORE_GROWTH;

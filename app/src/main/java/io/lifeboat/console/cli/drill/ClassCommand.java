@@ -16,6 +16,7 @@ import io.lifeboat.console.application.text.CsvSeparator;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.cli.check.FileChecker;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -89,13 +90,17 @@ public final class ClassCommand extends BaseCommand {
     if (drillArgument.isEmpty() && !resume) {
       throw new UserErrorException(ClassMsg.NO_DRILL);
     }
-    if (!spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
+    boolean hasSeed = spec.commandLine().getParseResult().hasMatchedOption("--seed");
+    if (!hasSeed) {
       seed = engine.cases().portableSeed(seed);
     }
     Drill drill =
         drillArgument.isEmpty()
             ? null
             : engine.find(drillArgument, seed, new FileChecker(terminal, messages));
+    if (!hasSeed && drill != null) {
+      seed = DrillCluster.portableSeed(drill, seed);
+    }
     Text refusal = drill == null ? null : ClassDrills.refusalReason(drill, seed);
     if (refusal != null) {
       throw new UserErrorException(DeploymentMsg.PLAIN, refusal);

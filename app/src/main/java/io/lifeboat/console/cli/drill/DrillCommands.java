@@ -7,6 +7,7 @@ import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.play.DrillHistory;
 import io.lifeboat.console.application.training.drill.trainee.TraineeName;
 import io.lifeboat.console.cli.check.FileChecker;
@@ -51,6 +52,16 @@ public abstract class DrillCommands extends BaseCommand {
     super(context);
   }
 
+  final boolean hasSeed() {
+    return spec.commandLine().getParseResult().hasMatchedOption("--seed");
+  }
+
+  final ConsoleOptions findDrill(String requested) throws UserErrorException, BadScenarioException {
+    Drill drill = engine.find(requested, seed, new FileChecker(terminal, messages));
+    long played = hasSeed() ? seed : DrillCluster.runnableSeed(drill, seed);
+    return DrillFinder.beginning(drill, played, processes, language, theme);
+  }
+
   /** Opens a drill in a window or in the user's shell. */
   @Command(description = "${cli.drill-about}")
   public static final class Play extends DrillCommands {
@@ -84,8 +95,7 @@ public abstract class DrillCommands extends BaseCommand {
       }
       Logging.applyVerbosity(verbose);
       programs.apply();
-      if (DrillFinder.isOnCall(drillArgument)
-          && !spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
+      if (DrillFinder.isOnCall(drillArgument) && !hasSeed()) {
         Path data = UserDirectories.ofCurrentUser().data();
         DrillHistory history = DrillHistory.in(data);
         String trainee =
@@ -97,14 +107,7 @@ public abstract class DrillCommands extends BaseCommand {
                 messages.get(OnCallMsg.SEED, seed + engine.asTyped() + (shell ? " --shell" : "")));
         terminal.out().flush();
       }
-      ConsoleOptions options =
-          DrillFinder.beginning(
-                  engine.find(drillArgument, seed, new FileChecker(terminal, messages)),
-                  seed,
-                  processes,
-                  language,
-                  theme)
-              .withOperator(name);
+      ConsoleOptions options = findDrill(drillArgument).withOperator(name);
       return shell ? new ShellDrill(context, options).run() : open(options);
     }
   }
@@ -131,12 +134,10 @@ public abstract class DrillCommands extends BaseCommand {
         ClusterConfig config = engine.applyTo(ClusterConfig.defaults(seed).withHosting(hosting));
         return open(new ConsoleOptions(new ConsoleOptions.Exercise(null), config, language, theme));
       }
-      if (DrillFinder.isOnCall(drillArgument)
-          && !spec.commandLine().getParseResult().hasMatchedOption("--seed")) {
+      if (DrillFinder.isOnCall(drillArgument) && !hasSeed()) {
         seed = engine.cases().preferredSeed(seed, List.of());
       }
-      Drill drill = engine.find(drillArgument, seed, new FileChecker(terminal, messages));
-      return open(DrillFinder.beginning(drill, seed, processes, language, theme).asInstructor());
+      return open(findDrill(drillArgument).asInstructor());
     }
   }
 

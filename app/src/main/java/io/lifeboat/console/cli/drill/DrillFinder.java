@@ -62,7 +62,7 @@ public final class DrillFinder {
                         String.valueOf(drill.initialCluster().policy()),
                         PolicyCommands.allFiles()));
     EngineOptions.requireAvailable(config);
-    Optional<Text> unavailable = DrillCluster.unavailableFault(drill, seed);
+    Optional<Text> unavailable = DrillCluster.findObstacle(drill, seed);
     if (unavailable.isPresent()) {
       throw new UserErrorException(DeploymentMsg.PLAIN, unavailable.get());
     }

@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -31,6 +32,8 @@ public final class DrillsCommand extends BaseCommand {
           .out()
           .println(name + " · " + drill.title().in(messages.language()) + " (" + line + ")");
       terminal.out().println("    " + drill.story().in(messages.language()));
+      DrillCluster.missingProgram(drill)
+          .ifPresent(need -> terminal.out().println("    " + messages.format(need)));
     }
     terminal.out().println();
     terminal.out().println(messages.get(CliMsg.DRILLS_HINT, BuiltInDrills.NAMES.getFirst()));

@@ -134,6 +134,9 @@ final class ShellDrill {
     }
     pager.takeNewTasks().forEach(this::print);
     environment.advice().forEach(this::print);
+    if (status.mayPostpone()) {
+      print(Text.of(ShellMsg.CHANGE_HELP));
+    }
     print(
         Text.of(
             ShellMsg.HELP,

@@ -14,6 +14,7 @@ import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
+import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.UserErrorException;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -82,6 +84,8 @@ public final class RemoteCommands {
     @Option(names = "--lifeboat", paramLabel = "PATH", description = "${deployment.option-program}")
     private String program = "lifeboat";
 
+    @Mixin private final EngineOptions.Programs programs = new EngineOptions.Programs();
+
     @Option(names = "--theme", paramLabel = "THEME", description = "${cli.option-theme}")
     private @Nullable ThemeChoice theme;
 
@@ -94,6 +98,7 @@ public final class RemoteCommands {
 
     @Override
     protected int run() throws UserErrorException {
+      programs.apply();
       if (JoinLine.isIntended(requested)) {
         JoinLine line =
             JoinLine.parse(requested).orElseThrow(() -> new UserErrorException(ClassMsg.BAD_LINE));

@@ -163,7 +163,7 @@ final class DrillUiCoordinator {
                 drills.isRunning() ? i18n.text(DrillMsg.START_RUNNING) : "",
                 "",
                 !drills.isRunning(),
-                () -> drills.start(offer.drill(), DrillController.randomSeed())));
+                () -> drills.start(offer.drill())));
       }
     }
     if (role instanceof WindowRole.Trainee && frame != null) {
@@ -200,8 +200,7 @@ final class DrillUiCoordinator {
     drills.entries().stream()
         .findFirst()
         .ifPresentOrElse(
-            offer -> drills.start(offer.drill(), DrillController.randomSeed()),
-            () -> open(DrillPane.Page.CATALOGUE));
+            offer -> drills.start(offer.drill()), () -> open(DrillPane.Page.CATALOGUE));
   }
 
   /** Opens a page of the panel. */

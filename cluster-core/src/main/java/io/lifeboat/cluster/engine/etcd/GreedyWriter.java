@@ -54,10 +54,14 @@ final class GreedyWriter {
     for (int i = 0; i < command.megabytes() * 1_000_000 / BURST_BYTES; i++) {
       put(handle.prefix() + (i % KEYS), BURST_BYTES);
     }
+    if (command.bytesPerSecond() == 0) {
+      handle.stopped().complete(null);
+    }
+    int bytes = Math.min(STEADY_BYTES, command.bytesPerSecond());
     for (int key = 0; isRunning(); key = (key + 1) % KEYS) {
       long nextNanos =
-          System.nanoTime() + TimeUnit.SECONDS.toNanos(STEADY_BYTES) / command.bytesPerSecond();
-      put(handle.prefix() + key, STEADY_BYTES);
+          System.nanoTime() + TimeUnit.SECONDS.toNanos(bytes) / command.bytesPerSecond();
+      put(handle.prefix() + key, bytes);
       handle.started().complete(null);
       cluster.leader().ifPresent(cluster.outputs::sampleBusiestKeys);
       Polling.pause(TimeUnit.NANOSECONDS.toMillis(nextNanos - System.nanoTime()));

@@ -89,7 +89,8 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
   }
 
   private static Stream<ServiceMark> alarms(ConsoleState state) {
-    Text label = Text.of(state.ledger().hidden() ? ClientsMsg.MARK_PAGED : ClientsMsg.MARK_ALARM);
+    boolean pages = state.ledger().hidden() && !state.ledger().isInPlannedChange();
+    Text label = Text.of(pages ? ClientsMsg.MARK_PAGED : ClientsMsg.MARK_ALARM);
     List<ServiceMark> marks = new ArrayList<>();
     long burstEnd = Long.MIN_VALUE;
     for (AlarmTransition each : state.alarms().history()) {

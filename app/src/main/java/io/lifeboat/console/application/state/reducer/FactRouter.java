@@ -11,7 +11,6 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.console.application.state.FaultsState;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.RequestOutcomes;
@@ -264,7 +263,7 @@ record FactRouter(StateBuilder builder) {
       // stale.
       builder.digests = DigestTracker.EMPTY;
       builder.digestsChanged = true;
-      builder.ledger = builder.ledger.withSymptomsOnly(start.drill().equals(FaultsState.ON_CALL));
+      builder.ledger = builder.ledger.withDrill(start.drill());
     }
   }
 

@@ -30,13 +30,13 @@ final class FaultLedgerReducer {
       next.add(place, updateFault(was, f, at, cause));
     }
     return new FaultsState(
-        next, before.damage(), before.blockedReason(), before.hidden(), before.symptomsOnly());
+        next, before.damage(), before.blockedReason(), before.hidden(), before.drill());
   }
 
   static FaultsState withDamage(FaultsState before, List<InjectedDamage> damage) {
     return before.hidden() || damage.equals(before.damage())
         ? before
-        : new FaultsState(before.active(), damage, before.blockedReason(), false, false);
+        : new FaultsState(before.active(), damage, before.blockedReason(), false, "");
   }
 
   private static InjectedFault updateFault(
@@ -55,7 +55,7 @@ final class FaultLedgerReducer {
 
   static FaultsState withLockReason(FaultsState before, @Nullable String reason) {
     return new FaultsState(
-        before.active(), before.damage(), reason, before.hidden(), before.symptomsOnly());
+        before.active(), before.damage(), reason, before.hidden(), before.drill());
   }
 
   static Chronicle<LoggedCommand> onCommandCompleted(

@@ -47,7 +47,7 @@ public final class DrillSaver {
 
   /** Starts a drill without saving it. The status says why if it cannot start. */
   public void start(Drill drill) {
-    drills.start(drill, DrillController.randomSeed());
+    drills.start(drill);
     Text said = drills.statusMessage();
     isCurrent |= said != null && said.key() == DrillMsg.NOTE_NO_POLICY;
   }

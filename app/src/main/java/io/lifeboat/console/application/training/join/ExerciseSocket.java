@@ -192,6 +192,8 @@ public final class ExerciseSocket implements AutoCloseable {
           playing.ifPresent(play -> play.takeHint(task, name));
       case JoinMessage.Diagnose answer ->
           playing.ifPresent(play -> play.diagnose(answer.kind(), answer.nodes(), name));
+      case JoinMessage.Postpone reason ->
+          playing.ifPresent(play -> play.postpone(reason.kind(), reason.nodes(), name));
       case JoinMessage.GiveUp _ -> playing.ifPresent(play -> play.giveUp(name));
     }
   }

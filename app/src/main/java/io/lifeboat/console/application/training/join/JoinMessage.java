@@ -40,6 +40,8 @@ sealed interface JoinMessage {
 
   record Diagnose(MalfunctionKind kind, List<NodeId> nodes) implements Up {}
 
+  record Postpone(MalfunctionKind kind, List<NodeId> nodes) implements Up {}
+
   record GiveUp() implements Up {}
 
   /** Nothing else is sent until the trainee is introduced. */

@@ -262,6 +262,11 @@ public final class JoinedExercise implements Cluster, PlayableDrill {
   }
 
   @Override
+  public void postpone(MalfunctionKind kind, List<NodeId> nodes) {
+    send(new JoinMessage.Postpone(kind, nodes));
+  }
+
+  @Override
   public void giveUp() {
     send(new JoinMessage.GiveUp());
   }

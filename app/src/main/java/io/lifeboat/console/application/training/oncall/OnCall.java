@@ -63,7 +63,7 @@ public enum OnCall {
    */
   public long preferredSeed(long first, List<DrillHistory.Attempt> history) {
     return preferredSeed(
-        first, history, source -> DrillCluster.unavailableFault(source, first).isEmpty());
+        first, history, source -> DrillCluster.findObstacle(source, first).isEmpty());
   }
 
   long preferredSeed(long first, List<DrillHistory.Attempt> history, Predicate<Drill> canRun) {

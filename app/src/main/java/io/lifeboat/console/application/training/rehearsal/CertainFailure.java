@@ -66,7 +66,8 @@ final class CertainFailure {
     boolean needsTrainee =
         standard instanceof Standard.Acknowledge
             || standard instanceof Standard.Act
-            || standard instanceof Standard.ReadValue;
+            || standard instanceof Standard.ReadValue
+            || standard instanceof Standard.Changed;
     return isIdle && needsTrainee && isCertainToCount(task, progress) ? 0 : task.task().points();
   }
 

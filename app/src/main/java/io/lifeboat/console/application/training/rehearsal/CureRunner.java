@@ -46,7 +46,10 @@ public final class CureRunner implements FactListener {
     List<Malfunction> drawn = drill.selectMalfunctions(seed);
     steps =
         cure.stream()
-            .filter(step -> drawn.stream().map(Malfunction::kind).anyMatch(step::isFor))
+            .filter(
+                step ->
+                    step.malfunction() == null
+                        || drawn.stream().map(Malfunction::kind).anyMatch(step::isFor))
             .toList();
   }
 

@@ -296,7 +296,7 @@ public final class DebriefView extends BorderPane {
     if (wasOnCall()) {
       OnCall.start(drills);
     } else {
-      drills.next().ifPresent(drill -> drills.start(drill, DrillController.randomSeed()));
+      drills.next().ifPresent(drill -> drills.start(drill));
     }
   }
 

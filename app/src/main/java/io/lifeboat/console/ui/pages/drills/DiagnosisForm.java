@@ -13,6 +13,8 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
@@ -29,6 +31,7 @@ final class DiagnosisForm extends VBox {
   private final KindChooser kinds;
   private final FlowPane nodes = Boxes.flow("drill-tools");
   private final ActionButton say;
+  private final ActionButton postpone;
   private final Label note = Labels.wrapping("diagnosis-note");
   private List<NodeId> shown = List.of();
   private @Nullable Diagnosis result;
@@ -38,7 +41,11 @@ final class DiagnosisForm extends VBox {
 
   private boolean wasClickedForKind;
 
-  DiagnosisForm(DrillController drills, I18n i18n) {
+  /**
+   * @param onPostpone receives the reason for which the trainee wants to postpone a change
+   */
+  DiagnosisForm(
+      DrillController drills, I18n i18n, BiConsumer<MalfunctionKind, List<NodeId>> onPostpone) {
     this.drills = drills;
     this.i18n = i18n;
     getStyleClass().add("drill-diagnosis");
@@ -47,13 +54,20 @@ final class DiagnosisForm extends VBox {
     nodes.accessibleTextProperty().bind(i18n.bind(DrillMsg.DIAGNOSIS_NODES));
     say = new ActionButton("drill-say", this::submitDiagnosis);
     say.setMinWidth(USE_PREF_SIZE);
+    postpone =
+        new ActionButton(
+            "drill-postpone",
+            () -> onPostpone.accept(Objects.requireNonNull(kinds.getValue()), selectedNodes()));
+    postpone.setMinWidth(USE_PREF_SIZE);
+    Labels.setShown(postpone, false);
     kinds.setMinWidth(0);
     kinds.setPrefWidth(0);
 
+    HBox.setHgrow(kinds, Priority.ALWAYS);
     HBox.setHgrow(nodes, Priority.ALWAYS);
     note.setId("drill-diagnosis-note");
     // The note may grow, so it stands above the controls, which must not move.
-    getChildren().addAll(note, kinds, new HBox(6, nodes, say));
+    getChildren().addAll(note, new HBox(6, kinds, postpone), new HBox(6, nodes, say));
     validateForm();
   }
 
@@ -63,7 +77,8 @@ final class DiagnosisForm extends VBox {
     validateForm();
   }
 
-  void show(List<MalfunctionKind> choices, List<NodeId> all) {
+  void show(List<MalfunctionKind> choices, List<NodeId> all, boolean mayPostpone) {
+    Labels.setShown(postpone, mayPostpone);
     kinds.setChoices(choices);
     if (all.equals(shown)) {
       return;
@@ -156,11 +171,17 @@ final class DiagnosisForm extends VBox {
                 ? DrillMsg.DIAGNOSIS_NO_NODE
                 : DrillMsg.DIAGNOSIS_MEANS;
     say.show(i18n, DrillMsg.DIAGNOSIS_SAY, line, line == DrillMsg.DIAGNOSIS_MEANS);
+    boolean hasReason = line == DrillMsg.DIAGNOSIS_MEANS;
+    postpone.show(
+        i18n,
+        DrillMsg.POSTPONE,
+        hasReason ? DrillMsg.POSTPONE_MEANS : DrillMsg.POSTPONE_NO_REASON,
+        hasReason);
   }
 
-  private static DrillMsg instruction(@Nullable MalfunctionKind kind) {
+  private DrillMsg instruction(@Nullable MalfunctionKind kind) {
     if (kind == null) {
-      return DrillMsg.DIAGNOSIS_NO_KIND;
+      return postpone.isVisible() ? DrillMsg.DIAGNOSIS_IN_CHANGE : DrillMsg.DIAGNOSIS_NO_KIND;
     }
     if (kind == MalfunctionKind.PARTITION) {
       return DrillMsg.DIAGNOSIS_SIDE;

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.pages.drills;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Labels;
@@ -44,7 +45,10 @@ final class DrillCard extends HBox {
     Integer best = offer.best();
     Text result =
         best == null
-            ? Text.of(DrillMsg.CARD_NEW)
+            ? Text.of(
+                DrillCluster.missingProgram(drill).isPresent()
+                    ? DrillMsg.CARD_NEEDS_PROGRAM
+                    : DrillMsg.CARD_NEW)
             : Text.of(offer.isPassed() ? DrillMsg.CARD_BEST : DrillMsg.CARD_NOT_PASSED, best);
     Text facts =
         Text.of(

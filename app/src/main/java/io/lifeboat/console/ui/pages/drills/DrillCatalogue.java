@@ -7,6 +7,7 @@ import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Difficulty;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.play.DrillController.ListEntry;
 import io.lifeboat.console.application.training.drill.play.DrillHistory;
@@ -246,11 +247,19 @@ public final class DrillCatalogue extends BorderPane {
   }
 
   private void start(Drill drill) {
-    drills.choose(drill, Long.parseLong(seed.getText().strip()));
+    long shownSeed = Long.parseLong(seed.getText().strip());
+    drills.choose(drill, isSeedTyped ? shownSeed : DrillCluster.runnableSeed(drill, shownSeed));
+    // The same seed would hide the same weakness again.
+    if (!isSeedTyped && drill.isPlannedChange()) {
+      seed.setText(String.valueOf(DrillController.randomSeed()));
+      isSeedTyped = false;
+    }
   }
 
   private void showStory(Drill drill) {
-    story.setText(drill.story().in(i18n.language()));
+    story.setText(
+        drill.story().in(i18n.language())
+            + DrillCluster.missingProgram(drill).map(need -> "\n" + i18n.text(need)).orElse(""));
   }
 
   private void updateStartButtons() {

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.pages.drills;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
@@ -85,7 +86,7 @@ public final class DrillPanel extends BorderPane {
     state.setId("drill-state");
     tasks.setId("drill-tasks");
     otherTeam.setId("drill-other-team");
-    diagnosis = new DiagnosisForm(drills, i18n);
+    diagnosis = new DiagnosisForm(drills, i18n, this::askToPostpone);
     given.setId("drill-diagnoses");
     finish = new ActionButton("drill-finish", this::askToFinish);
     finish.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
@@ -143,6 +144,15 @@ public final class DrillPanel extends BorderPane {
     show();
   }
 
+  private void askToPostpone(MalfunctionKind kind, List<NodeId> nodes) {
+    Text reason = MalfunctionKind.describe(kind.word(), kind.isNodeSpecific() ? nodes : List.of());
+    confirmation.ask(
+        Text.of(DrillMsg.POSTPONE_ASK, reason),
+        DrillMsg.POSTPONE_CONFIRM,
+        () -> drills.postpone(kind, nodes));
+    show();
+  }
+
   private void finish() {
     drills.giveUp();
     show();
@@ -191,7 +201,7 @@ public final class DrillPanel extends BorderPane {
       state.setText(i18n.text(ProgressFormatter.describeState(status)));
       showTasks(status);
       checklist.show(status.checklist(), this::hasRoomForDetail);
-      diagnosis.show(status.choices(), status.nodes());
+      diagnosis.show(status.choices(), status.nodes(), status.mayPostpone());
       diagnosis.showResult(currentAnswer(status));
       showDiagnoses(status);
     }

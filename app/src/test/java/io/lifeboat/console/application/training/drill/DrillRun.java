@@ -166,7 +166,11 @@ public final class DrillRun {
   }
 
   public DrillRun fault(int node, FaultPhase phase) {
-    facts.fault("f9", FaultKind.FREEZE, node, phase, null);
+    return faultOf("f9", node, phase);
+  }
+
+  public DrillRun faultOf(String id, int node, FaultPhase phase) {
+    facts.fault(id, FaultKind.FREEZE, node, phase, null);
     return this;
   }
 

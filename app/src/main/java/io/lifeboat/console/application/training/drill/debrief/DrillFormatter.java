@@ -110,7 +110,9 @@ public final class DrillFormatter {
             .anyMatch(task -> task.standard() instanceof Standard.Acknowledge)) {
       lines.add(time(DrillMsg.TIME_ACKNOWLEDGE, times.acknowledgeMicros()));
     }
-    if (times.diagnoseMicros() != null || !drill.needsTerminal() || drill.asksForDiagnosis()) {
+    if (times.diagnoseMicros() != null
+        || !(drill.needsTerminal() || drill.isPlannedChange())
+        || drill.asksForDiagnosis()) {
       lines.add(time(DrillMsg.TIME_DIAGNOSE, times.diagnoseMicros()));
     }
     if (drill.tasks().stream().anyMatch(task -> task.standard().isRecovery())) {
@@ -182,6 +184,9 @@ public final class DrillFormatter {
           Text.of(DrillMsg.STANDARD_SPACE, space.heldMs() / MS_PER_SECOND, within);
       case Standard.Healthy healthy ->
           Text.of(DrillMsg.STANDARD_HEALTHY, healthy.heldMs() / MS_PER_SECOND, within);
+      case Standard.Changed _ -> Text.of(DrillMsg.STANDARD_CHANGED, within);
+      case Standard.LeaderLast _ -> Text.of(DrillMsg.STANDARD_LEADER_LAST);
+      case Standard.BackupFirst _ -> Text.of(DrillMsg.STANDARD_BACKUP_FIRST);
       case Standard.KeepServing keep ->
           Text.of(DrillMsg.STANDARD_KEEP_SERVING, keep.mostMs() / MS_PER_SECOND);
       case Standard.KeepData _ -> Text.of(DrillMsg.STANDARD_KEEP_DATA);

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.debrief;
 
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
@@ -8,6 +9,7 @@ import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.score.ChangeCheck;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.Evidence;
@@ -39,17 +41,27 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
   static Reasons of(DrillProgress progress, DrillScore score) {
     Text decision =
         score.end() == null ? null : score.passed() ? ofPass(progress) : ofFailure(progress, score);
+    boolean isPlanned = progress.drill().isPlannedChange();
+    List<Text> evidence =
+        IntStream.range(0, progress.malfunctions().size())
+            .filter(
+                each ->
+                    !isPlanned
+                        || ChangeCheck.isWeakness(progress.malfunctions().get(each), progress))
+            .mapToObj(each -> describeEvidence(each, progress))
+            .toList();
     return new Reasons(
         decision,
-        IntStream.range(0, progress.malfunctions().size())
-            .mapToObj(each -> describeEvidence(each, progress))
-            .toList(),
+        isPlanned && evidence.isEmpty() ? List.of(Text.of(EvidenceMsg.NO_WEAKNESS)) : evidence,
         progress.malfunctions().stream()
             .flatMap(each -> progress.evidence().outputs().transcriptOf(each).stream())
             .toList());
   }
 
   private static Text ofPass(DrillProgress progress) {
+    if (progress.end() == DrillEnd.POSTPONED) {
+      return Text.of(DrillMsg.DECIDED_BY_POSTPONING);
+    }
     List<ObservedStore.Change> observed = progress.data().store().changes();
     Optional<Text> lastStep =
         progress.response().actions().reversed().stream()
@@ -130,9 +142,16 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
                 kind.word(), kind.isNodeSpecific() ? malfunction.nodes() : List.of())
             .capitalised();
     if (!progress.evidence().outputs().transcriptOf(malfunction).isEmpty()) {
-      return Text.of(EvidenceMsg.IN_TERMINAL, what, UNLIKE.text(kind));
+      boolean stillRan = kind == MalfunctionKind.DISK_WIPED && progress.drill().isPlannedChange();
+      return Text.of(
+          EvidenceMsg.IN_TERMINAL,
+          what,
+          stillRan ? Text.of(EvidenceMsg.RAN_WITHOUT_LOG) : UNLIKE.text(kind));
     }
     Evidence.Clue clue = progress.evidence().clues().get(position);
+    if (clue == null && kind == MalfunctionKind.FILE_DAMAGE && progress.drill().isPlannedChange()) {
+      return Text.of(EvidenceMsg.NOT_SCANNED, what);
+    }
     if (clue == null) {
       return Text.of(
           kind.isDamage() && kind.family() == MalfunctionKind.Family.DATA

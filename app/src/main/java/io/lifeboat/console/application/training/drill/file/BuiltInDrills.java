@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The built-in drills. */
 public final class BuiltInDrills {
-  /** Their names, in the order of the course in docs/teaching/course.md. */
+  /** The faults that are solved in the console: chapters 1 and 2 of the course. */
   public static final List<String> NAMES =
       List.of(
           "the-leader-dies",
@@ -32,7 +32,7 @@ public final class BuiltInDrills {
           "water-in-the-rack",
           "only-three-seconds");
 
-  /** The drills that are solved with etcdctl. They need etcd, and are not part of the course. */
+  /** The faults that are solved with etcdctl: chapter 3. */
   public static final List<String> WITH_ETCD =
       List.of(
           "etcd-first-look",
@@ -50,7 +50,19 @@ public final class BuiltInDrills {
           "etcd-snapshot",
           "etcd-lost-quorum");
 
-  public static final List<String> ALL = Stream.concat(NAMES.stream(), WITH_ETCD.stream()).toList();
+  /** The planned changes, with and without etcd: chapter 4. */
+  public static final List<String> PLANNED_CHANGES =
+      List.of(
+          "patch-all-nodes",
+          "move-a-node",
+          "etcd-patch",
+          "etcd-defragment",
+          "etcd-rotate",
+          "etcd-upgrade");
+
+  /** In the order of the course in docs/teaching/course.md. */
+  public static final List<String> ALL =
+      Stream.of(NAMES, WITH_ETCD, PLANNED_CHANGES).flatMap(List::stream).toList();
 
   /** The extension of their file names. */
   public static final String SUFFIX = ".json";

@@ -19,7 +19,10 @@ public enum Concealment {
 
   private static final Logger log = LoggerFactory.getLogger(Concealment.class);
 
-  /** The start of a drill as its trainee learns of it; empty if the drill conceals nothing. */
+  /**
+   * The start of a drill as its trainee learns of it; empty if the drill conceals nothing. A
+   * planned change conceals comparisons too.
+   */
   public static Optional<BeginDrill> announce(BeginDrill start) {
     Drill drill;
     try {
@@ -28,13 +31,14 @@ public enum Concealment {
       log.debug("A drill of an unknown form conceals nothing", e);
       return Optional.empty();
     }
-    if (drill.conceals() == NOTHING) {
+    if (drill.conceals() == NOTHING && !drill.isPlannedChange()) {
       return Optional.empty();
     }
     ObjectNode known = JsonMappers.ONE_LINE.createObjectNode();
     known.set("title", drill.titleWhilePlayed().toJson());
+    String kind = drill.isPlannedChange() ? FaultsState.PLANNED_CHANGE : "drill";
     return Optional.of(
         new BeginDrill(
-            drill.isOnCall() ? FaultsState.ON_CALL : "drill", start.seed(), known.toString()));
+            drill.isOnCall() ? FaultsState.ON_CALL : kind, start.seed(), known.toString()));
   }
 }

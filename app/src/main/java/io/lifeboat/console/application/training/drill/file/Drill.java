@@ -169,7 +169,7 @@ public record Drill(
 
   /** Whether the seed chooses malfunctions. */
   public boolean isDrawn() {
-    return malfunctions.stream().anyMatch(draw -> draw.count() < draw.of().size());
+    return malfunctions.stream().anyMatch(draw -> !draw.isCertain());
   }
 
   /** Whether any seed draws such a malfunction. */
@@ -177,6 +177,32 @@ public record Drill(
     return malfunctions.stream()
         .flatMap(pool -> pool.of().stream())
         .anyMatch(each -> each.kind() == kind);
+  }
+
+  /** What the trainee is asked to change; empty unless this is a planned change. */
+  public List<Standard.Changed> changes() {
+    return tasks.stream()
+        .map(DrillTask::standard)
+        .filter(Standard.Changed.class::isInstance)
+        .map(Standard.Changed.class::cast)
+        .toList();
+  }
+
+  public boolean isPlannedChange() {
+    return asksFor(Standard.Changed.class);
+  }
+
+  public boolean plans(Change change) {
+    return changes().stream().anyMatch(each -> each.change() == change);
+  }
+
+  /** Whether it is among the malfunctions of a planned change that a seed may leave out. */
+  public boolean isWeakness(MalfunctionKind kind) {
+    return isPlannedChange()
+        && malfunctions.stream()
+            .filter(pool -> !pool.isCertain())
+            .flatMap(pool -> pool.of().stream())
+            .anyMatch(each -> each.kind() == kind);
   }
 
   /** Whether the size of the store is the problem to solve. */
@@ -211,6 +237,7 @@ public record Drill(
   /** False for a drill that is only about finding what is wrong. */
   public boolean asksForRepair() {
     return goals != null
+        || isPlannedChange()
         || !actions.isEmpty()
         || tasks.stream().map(DrillTask::standard).anyMatch(Standard::isRecovery);
   }
@@ -275,7 +302,7 @@ public record Drill(
   public Optional<String> rightValue(String key) {
     List<Step> steps = new ArrayList<>(preparation);
     malfunctions.stream()
-        .filter(pool -> pool.count() == pool.of().size())
+        .filter(MalfunctionPool::isCertain)
         .flatMap(pool -> pool.of().stream())
         .filter(each -> each.kind() != MalfunctionKind.BAD_WRITE)
         .forEach(each -> steps.addAll(each.steps()));

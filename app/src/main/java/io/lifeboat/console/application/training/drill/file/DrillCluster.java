@@ -2,15 +2,21 @@ package io.lifeboat.console.application.training.drill.file;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandSupport;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 
 /** Creates the configuration of a drill's cluster. */
 public final class DrillCluster {
+  private static final int SEEDS_TRIED = 100;
+
   private DrillCluster() {}
 
   /** The configuration with a temporary directory; empty when its policy is not a built-in one. */
@@ -22,8 +28,39 @@ public final class DrillCluster {
         : BuiltInPolicies.find(policy).map(config::withPolicy);
   }
 
-  /** Why this machine cannot cause a fault of the drill; empty if it can cause all. */
-  public static Optional<Text> unavailableFault(Drill drill, long seed) {
+  /** What this machine lacks for the drill with this seed; empty if it can be played. */
+  public static Optional<Text> findObstacle(Drill drill, long seed) {
+    return missingProgram(drill).or(() -> unavailableFault(drill, seed));
+  }
+
+  /** An upgrade needs a second program, with any seed. */
+  public static Optional<Text> missingProgram(Drill drill) {
+    return drill.plans(Change.UPGRADE)
+        ? CommandSupport.of(drill.initialCluster().engine())
+            .upgradeObstacle()
+            .map(reason -> Text.of(DeploymentMsg.PLAIN, Phrases.toText(reason)).capitalised())
+        : Optional.empty();
+  }
+
+  /** The first seed from {@code first} on whose faults this machine can cause, if there is one. */
+  public static long runnableSeed(Drill drill, long first) {
+    return firstSeed(first, seed -> unavailableFault(drill, seed).isEmpty());
+  }
+
+  /** The first seed from {@code first} on that runs on every system, as a class needs it. */
+  public static long portableSeed(Drill drill, long first) {
+    return firstSeed(
+        first,
+        seed ->
+            drill.selectMalfunctions(seed).stream()
+                .noneMatch(each -> each.hasCommand(NemesisCommand.DeleteWal.class)));
+  }
+
+  private static long firstSeed(long first, LongPredicate suits) {
+    return LongStream.range(first, first + SEEDS_TRIED).filter(suits).findFirst().orElse(first);
+  }
+
+  private static Optional<Text> unavailableFault(Drill drill, long seed) {
     CommandSupport engine = CommandSupport.of(drill.initialCluster().engine());
     return drill.selectMalfunctions(seed).stream()
         .flatMap(each -> each.steps().stream())

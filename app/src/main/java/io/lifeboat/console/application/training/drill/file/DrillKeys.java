@@ -15,7 +15,7 @@ public final class DrillKeys {
     return Fact.KeysDeleted.isLoadKey(key)
         || (drill.needsTerminal() && key.equals(Fact.KeysDeleted.REPORT_KEY))
         || (key.startsWith(NemesisCommand.GrowStore.PREFIX)
-            && drill.mayHave(MalfunctionKind.STORE_GROWTH));
+            && (drill.mayHave(MalfunctionKind.STORE_GROWTH) || drill.isPlannedChange()));
   }
 
   public static boolean holdsData(String key, Drill drill) {

@@ -203,6 +203,10 @@ public final class DrillParser {
             file.mistakes());
     List<MalfunctionPool> malfunctions = new MalfunctionReader(initialCluster, limits).read(file);
     List<DrillTask> tasks = new TaskReader(malfunctions, limits).read(file);
+    if (!tasks.isEmpty()
+        && tasks.stream().noneMatch(task -> task.standard() instanceof Standard.Changed)) {
+      MalfunctionReader.requireFault(file, malfunctions);
+    }
     return new Drill(
         id,
         text,

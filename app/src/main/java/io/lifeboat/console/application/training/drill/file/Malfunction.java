@@ -25,6 +25,12 @@ public record Malfunction(MalfunctionKind kind, List<Step> steps, long repairedA
         .orElse(kind == MalfunctionKind.BAD_WRITE);
   }
 
+  boolean hasCommand(Class<? extends Command> kind) {
+    return steps.stream()
+        .flatMap(step -> step.action().sampleCommand().stream())
+        .anyMatch(kind::isInstance);
+  }
+
   /** When it starts, in milliseconds after the start of the drill. */
   public long atMs() {
     return steps.getFirst().atMs();

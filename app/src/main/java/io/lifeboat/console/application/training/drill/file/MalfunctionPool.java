@@ -11,15 +11,21 @@ import java.util.SplittableRandom;
  *
  * @param count how many are chosen
  * @param of the set
+ * @param nonePercent the share of the seeds that choose none
  */
-public record MalfunctionPool(int count, List<Malfunction> of) {
+public record MalfunctionPool(int count, List<Malfunction> of, int nonePercent) {
   public MalfunctionPool {
     of = List.copyOf(of);
   }
 
   /** Always this malfunction. */
   static MalfunctionPool always(Malfunction malfunction) {
-    return new MalfunctionPool(1, List.of(malfunction));
+    return new MalfunctionPool(1, List.of(malfunction), 0);
+  }
+
+  /** Whether every seed chooses the whole set. */
+  public boolean isCertain() {
+    return count == of.size() && nonePercent == 0;
   }
 
   /** The chosen malfunctions, sorted by time. */
@@ -27,6 +33,9 @@ public record MalfunctionPool(int count, List<Malfunction> of) {
     SplittableRandom random = new SplittableRandom(seed);
     List<Malfunction> drawn = new ArrayList<>();
     for (MalfunctionPool draw : draws) {
+      if (draw.nonePercent > 0 && random.nextInt(100) < draw.nonePercent) {
+        continue;
+      }
       List<Malfunction> shuffled = new ArrayList<>(draw.of);
       if (draw.count < shuffled.size()) {
         Collections.shuffle(shuffled, random);

@@ -27,8 +27,13 @@ final class MalfunctionReader {
   private static final Property<Shape.Whole> COUNT = Property.whole("draw", 1, MAX, 1);
   private static final Property<Shape.ListOf> OF =
       Property.list(
-          "of", MALFUNCTION, 2, MAX, FileError.LIST_AT_LEAST.of(2, FileError.MALFUNCTIONS.of()));
-  private static final Shape.Obj DRAW = Shape.Obj.of(FileError.A_DRAW.of(), COUNT, OF);
+          "of",
+          MALFUNCTION,
+          1,
+          MAX,
+          FileError.LIST_FROM_TO.of(1, MAX, FileError.MALFUNCTIONS.of()));
+  private static final Property<Shape.Whole> NONE = Property.whole("nonePercent", 0, 100, 0);
+  private static final Shape.Obj DRAW = Shape.Obj.of(FileError.A_DRAW.of(), COUNT, OF, NONE);
 
   static final Property<Shape.ListOf> MALFUNCTIONS =
       Property.list(
@@ -60,6 +65,13 @@ final class MalfunctionReader {
     return drill.list(MALFUNCTIONS).stream().map(each -> readPool(each, drill.mistakes())).toList();
   }
 
+  /** Other drills would have nothing to find on such a seed. */
+  static void requireFault(ObjectReader drill, List<MalfunctionPool> pools) {
+    if (!pools.isEmpty() && pools.stream().allMatch(pool -> pool.nonePercent() > 0)) {
+      drill.report(drill.place(MALFUNCTIONS), FileError.MAY_DRAW_NONE.of(NONE.name()));
+    }
+  }
+
   private MalfunctionPool readPool(Located value, Mistakes mistakes) {
     if (!(value instanceof Located.Obj object && object.fields().containsKey(OF.name()))) {
       return MalfunctionPool.always(readMalfunction(value, mistakes));
@@ -68,7 +80,9 @@ final class MalfunctionReader {
     List<Malfunction> set =
         draw.list(OF).stream().map(each -> readMalfunction(each, mistakes)).toList();
     return new MalfunctionPool(
-        (int) draw.wholeNumberUpTo(COUNT, set.isEmpty() ? MAX : set.size()), set);
+        (int) draw.wholeNumberUpTo(COUNT, set.isEmpty() ? MAX : set.size()),
+        set,
+        (int) draw.wholeNumber(NONE));
   }
 
   private Malfunction readMalfunction(Located value, Mistakes mistakes) {

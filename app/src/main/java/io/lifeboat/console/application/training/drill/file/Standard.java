@@ -188,6 +188,28 @@ public sealed interface Standard {
   /** The cluster of an external engine is as good as at the start, and no member has a fault. */
   record Healthy(long heldMs) implements Timed {}
 
+  /**
+   * A planned change has been made to these members, and the cluster serves.
+   *
+   * @param nodes empty for all members
+   * @param flag the flag of {@link Change#FLAG}, as in "--name=value"; otherwise empty
+   */
+  record Changed(Change change, Set<NodeId> nodes, String flag, long heldMs) implements Timed {
+    public Changed {
+      nodes = Set.copyOf(nodes);
+    }
+
+    public boolean concerns(NodeId node) {
+      return nodes.isEmpty() || nodes.contains(node);
+    }
+  }
+
+  /** In a planned change, the leader is not taken away before the other members. */
+  record LeaderLast() implements Standing {}
+
+  /** In a planned change, no working member is taken away before a backup. */
+  record BackupFirst() implements Standing {}
+
   /** The service is unavailable for no longer than this in total. */
   record KeepServing(long mostMs) implements Standing {}
 

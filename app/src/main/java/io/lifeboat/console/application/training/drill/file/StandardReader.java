@@ -66,6 +66,10 @@ final class StandardReader {
   private static final Property<Shape.AnyOf> FROM =
       Property.of("from", Shape.AnyOf.of(ORIGIN.shape(), ORIGINS.shape())).optional();
 
+  private static final Property<Shape.Words<Change>> CHANGE = Property.constant("by", Change.class);
+  private static final Property<Shape.Text> FLAG =
+      Property.text("flag", FileError.A_FLAG.of(), MAX_VALUE_CHARS).optional();
+
   static final Shape.Tagged SHAPE = shape();
 
   private final List<MalfunctionPool> malfunctions;
@@ -105,6 +109,9 @@ final class StandardReader {
     add(kinds, "members", NODES, WITHOUT, FROM, NEW_IDS, HELD, WITHIN);
     add(kinds, "has-space", HELD, WITHIN);
     add(kinds, "healthy", HELD, WITHIN);
+    add(kinds, "changed", CHANGE, NODES.optional(), FLAG, HELD, WITHIN);
+    add(kinds, "leader-last");
+    add(kinds, "backup-first");
     add(kinds, "keep-serving", OUTAGE);
     add(kinds, "keep-data");
     return new Shape.Tagged("standard", FileError.A_STANDARD.of(), DO, kinds);
@@ -154,6 +161,9 @@ final class StandardReader {
               heldMs);
       case "has-space" -> new Standard.HasSpace(heldMs);
       case "healthy" -> new Standard.Healthy(heldMs);
+      case "changed" -> readChange(fields, heldMs);
+      case "leader-last" -> new Standard.LeaderLast();
+      case "backup-first" -> new Standard.BackupFirst();
       case "keep-serving" ->
           new Standard.KeepServing(fields.wholeNumberUpTo(OUTAGE, limits.timeMs()));
       case "keep-data" -> new Standard.KeepData();
@@ -170,8 +180,7 @@ final class StandardReader {
         malfunctions.stream()
             .anyMatch(
                 draw ->
-                    draw.count() == draw.of().size()
-                        && draw.of().stream().anyMatch(each -> each.kind() == kind));
+                    draw.isCertain() && draw.of().stream().anyMatch(each -> each.kind() == kind));
     if (!always && !malfunctions.isEmpty()) {
       fields.report(
           fields.place(MALFUNCTION),
@@ -179,6 +188,20 @@ final class StandardReader {
           FileError.CERTAIN_OR_NONE.of(MALFUNCTION.name()));
     }
     return new Standard.Diagnose(kind);
+  }
+
+  private static Standard readChange(ObjectReader fields, long heldMs) {
+    Change change = fields.word(CHANGE);
+    String flag = fields.has(FLAG) ? fields.text(FLAG).strip() : "";
+    if (change == Change.MOVE && !fields.has(NODES)) {
+      fields.report(fields.place(), FileError.MISSING_FIELD.of(NODES.name()));
+    } else if (change == Change.FLAG && !fields.has(FLAG)) {
+      fields.report(fields.place(), FileError.MISSING_FIELD.of(FLAG.name()));
+    } else if (fields.has(FLAG) && !flag.matches("--[a-z-]+=\\S+")) {
+      fields.reportWrong(FLAG.name(), FLAG.shape().expected(), fields.value(FLAG).orElseThrow());
+    }
+    return new Standard.Changed(
+        change, readNodes(fields, NODES.optional()), change == Change.FLAG ? flag : "", heldMs);
   }
 
   private static String readObservedKey(ObjectReader fields) {

@@ -37,11 +37,27 @@ final class DiagnosisChoices {
           MalfunctionKind.STORE_GROWTH,
           MalfunctionKind.CERTIFICATE_EXPIRY);
 
+  /** What the checks before a planned change look for, whether or not the drill can draw it. */
+  private static final Set<MalfunctionKind> BEFORE_CHANGE =
+      Set.of(
+          MalfunctionKind.NODE_KILLED,
+          MalfunctionKind.NODE_ISOLATED,
+          MalfunctionKind.NODE_BEHIND,
+          MalfunctionKind.FILE_DAMAGE,
+          MalfunctionKind.DISK_WIPED,
+          MalfunctionKind.STORE_NEARLY_FULL);
+
   private DiagnosisChoices() {}
 
   /** With an external engine, the list is that of its runbook. */
   static List<MalfunctionKind> forDrill(
       Drill drill, Collection<MalfunctionKind> actual, long seed) {
+    if (drill.isPlannedChange()) {
+      return Stream.of(MalfunctionKind.values())
+          .filter(
+              kind -> BEFORE_CHANGE.contains(kind) || drill.mayHave(kind) || actual.contains(kind))
+          .toList();
+    }
     if (drill.needsTerminal()) {
       return Stream.of(MalfunctionKind.values())
           .filter(kind -> IN_TERMINAL.contains(kind) || (actual.contains(kind) && !kind.isDeath()))

@@ -318,12 +318,20 @@ public final class DrillController {
       showStatus(Text.of(DrillMsg.NOTE_NO_POLICY, String.valueOf(drill.initialCluster().policy())));
     } else {
       ScenarioCompatibility.findProblem(drill.initialCluster().config(seed))
-          .or(() -> DrillCluster.unavailableFault(drill, seed))
+          .or(() -> DrillCluster.findObstacle(drill, seed))
           .ifPresentOrElse(this::showStatus, () -> opener.open(drill, seed));
     }
   }
 
-  /** Like {@link #start}, for the trainee's own choice, which must not discard a running drill. */
+  /** Starts a drill with a new seed that this machine can play. */
+  public void start(Drill drill) {
+    start(drill, DrillCluster.runnableSeed(drill, randomSeed()));
+  }
+
+  /**
+   * Like {@link #start(Drill, long)}, for the trainee's own choice, which must not discard a
+   * running drill.
+   */
   public void choose(Drill drill, long seed) {
     if (isRunning()) {
       showStatus(Text.of(DrillMsg.START_RUNNING));
@@ -360,8 +368,10 @@ public final class DrillController {
   /** Repeats the drill, with the same or different malfunctions. */
   public void repeat(boolean sameSeed) {
     DrillSession last = session;
-    if (last != null) {
-      start(last.drill(), sameSeed ? last.seed() : randomSeed());
+    if (last != null && sameSeed) {
+      start(last.drill(), last.seed());
+    } else if (last != null) {
+      start(last.drill());
     }
   }
 
@@ -434,6 +444,13 @@ public final class DrillController {
     PlayableDrill open = activeDrill();
     if (open != null) {
       open.diagnose(kind, nodes);
+    }
+  }
+
+  public void postpone(MalfunctionKind kind, List<NodeId> nodes) {
+    PlayableDrill open = activeDrill();
+    if (open != null) {
+      open.postpone(kind, nodes);
     }
   }
 

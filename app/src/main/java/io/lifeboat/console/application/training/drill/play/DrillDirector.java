@@ -311,7 +311,9 @@ final class DrillDirector {
     return switch (when) {
       case Cue.At(long ms) ->
           progress.time().holds().elapsedMicros(progress.time().begunMicros(), now)
-              >= ms * MICROS_PER_MS;
+                  >= ms * MICROS_PER_MS
+              // A check before the first step must find the weakness.
+              && (!drill.isPlannedChange() || ms == 0 || hasInjectedAll());
       case Cue.Broken(long ms) ->
           broke != null
               && progress.time().holds().elapsedMicros(broke, now) >= ms * MICROS_PER_MS

@@ -25,6 +25,7 @@ import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.file.Malfunction;
 import io.lifeboat.console.application.training.drill.file.Standard;
@@ -242,6 +243,19 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     }
   }
 
+  @Override
+  public void postpone(MalfunctionKind kind, List<NodeId> nodes) {
+    postpone(kind, nodes, null);
+  }
+
+  /** Postpones the change for a named member of a team. */
+  public void postpone(MalfunctionKind kind, List<NodeId> nodes, @Nullable String name) {
+    if (status.mayPostpone()) {
+      diagnose(kind, nodes, name);
+      submitLogbookEntry(new LogbookCommand.EndDrill(DrillEnd.POSTPONED), name);
+    }
+  }
+
   /** Has the cluster judged as it is. Before the last malfunction, that ends the drill early. */
   @Override
   public void giveUp() {
@@ -260,6 +274,11 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   @Override
   public void setTrainee(String name) {
     trainee.set(name);
+  }
+
+  /** Whether every malfunction has done all that it will do. Thread-safe. */
+  public boolean hasInjectedAll() {
+    return hasInjectedAll;
   }
 
   public DrillClock clock() {
@@ -403,6 +422,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     drill.selectMalfunctions(seed).forEach(malfunction -> steps.addAll(malfunction.steps()));
     return ScenarioCompatibility.findProblem(
             steps, cluster.config().engine(), cluster.config().hosting().placement())
+        .or(() -> DrillCluster.missingProgram(drill))
         .orElse(null);
   }
 
@@ -492,11 +512,12 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     boolean isStopped =
         progress != null && (progress.end() != null || progress.time().holds().isHeld());
     // An instructor may add malfunctions of other kinds.
-    Set<MalfunctionKind> kinds = EnumSet.copyOf(drawnKinds);
+    Set<MalfunctionKind> kinds = EnumSet.noneOf(MalfunctionKind.class);
+    kinds.addAll(drawnKinds);
     if (progress != null) {
       progress.malfunctions().forEach(each -> kinds.add(each.kind()));
     }
-    if (!kinds.equals(choicesFor)) {
+    if (!kinds.equals(choicesFor) || choices.isEmpty()) {
       choicesFor = kinds;
       choices = DiagnosisChoices.forDrill(drill, kinds, seed);
     }
@@ -522,7 +543,9 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
             ? Outstanding.NOTHING
             : Outstanding.seenBy(due.traineeState(), progress, director.awaitsChecklist()),
         due.traineeState().members().all().stream().sorted().toList(),
-        !drill.needsTerminal() || drill.asksForDiagnosis() ? choices : List.of(),
+        !drill.needsTerminal() || drill.asksForDiagnosis() || drill.isPlannedChange()
+            ? choices
+            : List.of(),
         progress != null && progress.isVoid() ? DrillFormatter.endReason(progress.end()) : obstacle,
         progress == null ? null : progress.end(),
         score == null ? 0 : score.points(),

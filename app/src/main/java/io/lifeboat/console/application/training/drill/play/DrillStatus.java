@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Difficulty;
+import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
@@ -70,6 +71,16 @@ public record DrillStatus(
     public boolean hasEnded() {
       return this == OVER || this == FAILED;
     }
+  }
+
+  /** Whether a planned change has been asked for, and is not made yet. */
+  public boolean mayPostpone() {
+    return phase == Phase.RUNNING
+        && tasks.stream()
+            .anyMatch(
+                task ->
+                    task.task().standard() instanceof Standard.Changed
+                        && task.stage() == TaskState.Stage.OPEN);
   }
 
   /** The remaining time; null before the start. */

@@ -16,5 +16,8 @@ public interface PlayableDrill {
 
   void diagnose(MalfunctionKind kind, List<NodeId> nodes);
 
+  /** Ends a planned change, with this diagnosis as the reason. */
+  void postpone(MalfunctionKind kind, List<NodeId> nodes);
+
   void giveUp();
 }

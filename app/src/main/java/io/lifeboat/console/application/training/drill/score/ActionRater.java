@@ -70,13 +70,28 @@ final class ActionRater {
     if (!LoggedCommand.isMutating(command)) {
       return Rating.LOOKED;
     }
+    if (isPartOfChange(command, progress)) {
+      return Rating.NEEDED;
+    }
     boolean isAllowed =
-        drill.goals() == null
+        drill.goals() == null && !drill.isPlannedChange()
             ? isUsualRepair(command, progress, state)
             : !isDisruptive(command, progress, state);
     return isAllowed || isExpected(command, progress) || undoesOwnAction(command, progress)
         ? Rating.NEEDED
         : Rating.UNNECESSARY;
+  }
+
+  /** Whether the step was safe shows in its effects, which {@link ChangeCheck} judges. */
+  private static boolean isPartOfChange(Command command, DrillProgress progress) {
+    List<NodeId> targets = CommandNames.targets(command);
+    return ChangeProgress.isAsked(progress)
+        && !targets.isEmpty()
+        && ((NODE_REPAIRS.contains(CommandNames.of(command))
+                && ChangeCheck.weakMembers(progress).containsAll(targets))
+            || progress.drill().changes().stream()
+                .anyMatch(
+                    each -> each.change().needs(command) && each.concerns(targets.getFirst())));
   }
 
   /** Whether most requests get no answer, and the critical ones fare no better. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Checks that the cause was named, and not guessed. */
 final class CauseCheck {
   /** For each kind of malfunction. One more would try half of the choices. */
-  private static final int MISSES_ALLOWED = 2;
+  static final int MISSES_ALLOWED = 2;
 
   private CauseCheck() {}
 

@@ -30,7 +30,8 @@ public record Checklist(List<Item> items) {
     DATA,
     MARGIN,
     PROTECTIONS,
-    CAUSE
+    CAUSE,
+    CHANGE
   }
 
   /** The states of an item. */
@@ -122,7 +123,9 @@ public record Checklist(List<Item> items) {
                     Kind.MARGIN, Text.of(ChecklistMsg.MARGIN, progress.left().wantedMargin())),
                 ProtectionsCheck.of(progress)
                     .as(Kind.PROTECTIONS, Text.of(ChecklistMsg.PROTECTIONS)),
-                cause.as(Kind.CAUSE, Text.of(ChecklistMsg.CAUSE)))
+                cause.as(Kind.CAUSE, Text.of(ChecklistMsg.CAUSE)),
+                ChangeCheck.of(progress).as(Kind.CHANGE, Text.of(ChecklistMsg.CHANGE)))
+            .filter(item -> item.kind != Kind.CHANGE || progress.drill().isPlannedChange())
             .filter(item -> item.kind != Kind.CAUSE || progress.drill().asksForCause())
             .toList());
   }
@@ -132,9 +135,16 @@ public record Checklist(List<Item> items) {
     return of(
         progress,
         ServiceCheck.of(progress, trainee),
-        DataCheck.seenBy(trainee, progress),
-        MarginCheck.of(progress, trainee),
+        unlessTraineeChecks(DataCheck.seenBy(trainee, progress), progress),
+        unlessTraineeChecks(MarginCheck.of(progress, trainee), progress),
         CauseCheck.seenByTrainee(progress));
+  }
+
+  /** Before and during a planned change, the list must not do the checks that it asks for. */
+  private static Finding unlessTraineeChecks(Finding finding, DrillProgress progress) {
+    return finding.state == State.FAILED || ChangeCheck.isMade(progress)
+        ? finding
+        : Finding.notChecked(ChecklistMsg.CHECK_YOURSELF);
   }
 
   /** The list while the window hides the cluster. */

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -32,13 +33,15 @@ record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition t
 
   private static final int MAX_LINKS = 4;
   private static final int FLAPS = 3;
+  private static final int LAG_ENTRIES = 50;
 
   /** Whether the sign is a figure that grows clearer with time. */
   static boolean isMeasured(MalfunctionKind kind) {
     return kind == MalfunctionKind.NODE_ISOLATED
         || kind == MalfunctionKind.PARTITION
         || kind == MalfunctionKind.LINK_CUT
-        || kind == MalfunctionKind.LINK_LOSSY;
+        || kind == MalfunctionKind.LINK_LOSSY
+        || kind == MalfunctionKind.STORE_NEARLY_FULL;
   }
 
   @Nullable Text find() {
@@ -105,6 +108,8 @@ record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition t
               ? Text.of(EvidenceMsg.PASSES_AGAIN, malfunction.nodes())
               : null;
       case LINK_SLOW -> describeDelay(links(false));
+      case NODE_BEHIND -> describeLag(seen);
+      case STORE_NEARLY_FULL -> describeSize(seen);
       case SLOW_CLIENT ->
           Optional.ofNullable(describeLosses(links(true)))
               .or(() -> Optional.ofNullable(describeDelay(links(true))))
@@ -150,6 +155,23 @@ record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition t
           CONNECTIONS_REFUSED ->
           null;
     };
+  }
+
+  private @Nullable Text describeLag(ConsoleState seen) {
+    long committed =
+        seen.nodes().stream().mapToLong(node -> node.indexes().commit()).max().orElse(0);
+    return seen.nodes().stream()
+        .filter(node -> hits(node.node()) && committed - node.indexes().commit() >= LAG_ENTRIES)
+        .findFirst()
+        .map(node -> Text.of(EvidenceMsg.LAG, node.node(), node.indexes().commit(), committed))
+        .orElse(null);
+  }
+
+  private static @Nullable Text describeSize(ConsoleState seen) {
+    return seen.quota().databases().entrySet().stream()
+        .max(Comparator.comparingLong(each -> each.getValue().bytes()))
+        .map(each -> Text.of(EvidenceMsg.STORE_SIZE, each.getKey(), each.getValue().bytes() / 1e6))
+        .orElse(null);
   }
 
   private boolean hits(NodeId node) {

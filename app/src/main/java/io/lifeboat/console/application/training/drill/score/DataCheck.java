@@ -105,7 +105,7 @@ final class DataCheck {
 
   private static Optional<Finding> findDamage(
       DrillProgress progress, List<NodeId> damaged, Collection<String> wrongKeys) {
-    boolean isAsked = progress.drill().asksForRepair();
+    boolean isAsked = progress.asksForRepair();
     List<String> ownDamage =
         wrongKeys.stream().filter(key -> wasSpoiledByTrainee(key, progress)).sorted().toList();
     if (!isAsked && !ownDamage.isEmpty()) {
@@ -115,7 +115,9 @@ final class DataCheck {
       return Optional.of(Finding.open(ChecklistMsg.DAMAGED, damaged).askedIf(isAsked));
     }
     if (progress.data().store().hasDifferentHashes()) {
-      return Optional.of(Finding.open(ChecklistMsg.HASHES_DIFFER));
+      return Optional.of(
+          Finding.open(ChecklistMsg.HASHES_DIFFER)
+              .askedIf(!ChangeCheck.isRightlyPostponed(progress)));
     }
     List<NodeId> masked = progress.data().masked().nodes(progress.data().copies());
     if (!masked.isEmpty()) {

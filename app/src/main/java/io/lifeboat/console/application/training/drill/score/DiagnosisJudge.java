@@ -88,7 +88,13 @@ final class DiagnosisJudge {
           case DISK_WIPED -> said == MalfunctionKind.FILE_DAMAGE;
           case SOFTWARE_BUG -> said == MalfunctionKind.SILENT_CHANGE;
           case CONNECTIONS_REFUSED -> said == MalfunctionKind.CERTIFICATE_EXPIRY;
-          case NODE_ISOLATED -> said == MalfunctionKind.PARTITION;
+          case NODE_ISOLATED ->
+              said == MalfunctionKind.PARTITION || said == MalfunctionKind.NODE_BEHIND;
+          case NODE_BEHIND ->
+              said == MalfunctionKind.NODE_ISOLATED
+                  && malfunction.nodes().stream()
+                      .allMatch(
+                          node -> seen.node(node).filter(ObservedNode::unreachable).isPresent());
           case LINK_LOSSY -> said == MalfunctionKind.LINK_CUT && looksCut(malfunction.nodes());
           case PARTITION -> isAtOneNode && said == MalfunctionKind.NODE_ISOLATED;
           case SLOW_CLIENT -> isClientCutOff && said == MalfunctionKind.LINK_CUT;

@@ -33,7 +33,6 @@ import io.lifeboat.console.application.training.drill.score.TraineeAction.Rating
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,6 +66,7 @@ final class DrillProgressReducer {
   private StoredValues values;
   private final ObservedStore store;
   private final ClusterLeft left;
+  private final ChangeProgress change;
   private @Nullable CausedOutage causedOutage;
   private Outages outages;
   private @Nullable Long riskMicros;
@@ -90,6 +90,7 @@ final class DrillProgressReducer {
     values = was.data().values();
     store = was.data().store().next(transition);
     left = was.left().next(was, transition);
+    change = was.change().next(was, transition);
     causedOutage = was.causedOutage();
     outages = was.outages();
     riskMicros = was.data().riskMicros();
@@ -135,6 +136,7 @@ final class DrillProgressReducer {
           TraineeResponse.NONE,
           DataSafety.atStart(drill, transition.after()),
           ClusterLeft.atStart(drill, transition.after()),
+          ChangeProgress.NONE,
           null,
           downSince == null ? Outages.NONE : Outages.NONE.startedAt(at),
           0,
@@ -206,15 +208,14 @@ final class DrillProgressReducer {
     updateDataRisk();
     malfunctions = InvisibleFaults.withdraw(malfunctions, was);
     tasks = InvisibleFaults.stillAsked(tasks, malfunctions);
-    evidence = evidence.next(malfunctions, transition);
+    // In a planned change, only what a check before the first step would show is evidence.
+    evidence = change.taken().isEmpty() ? evidence.next(malfunctions, transition) : evidence;
     DrillProgress so = course();
     causedOutage = CausedOutage.next(so, transition);
     actions = Cures.credit(so);
     evaluate(so);
-    LogbookCommand.DrillEnd reason = end;
-    if (reason != null) {
-      tasks =
-          tasks.stream().map(task -> TaskEvaluator.finish(task, reason, transition.at())).toList();
+    if (end != null) {
+      tasks = tasks.stream().map(task -> TaskEvaluator.finish(task, so, transition.at())).toList();
     }
     return course();
   }
@@ -265,6 +266,7 @@ final class DrillProgressReducer {
         new TraineeResponse(actions, diagnoses, acknowledged),
         new DataSafety(intactReplicas, values, store, masked, riskMicros, riskedBy),
         left,
+        change,
         causedOutage,
         outages,
         missingFacts,
@@ -375,14 +377,14 @@ final class DrillProgressReducer {
     outages = outages.endedAt(transition.at(), was.currentOutageMicros(transition.at()));
   }
 
-  /** Refusing all writes empties any queue, so in a drill about overload it is an outage. */
+  /**
+   * Refusing all writes empties any queue, so in a drill about overload it is an outage. So it is
+   * in a planned change, for whatever reason.
+   */
   private void countRefusedWrites() {
     if (WriteRefusal.of(transition.before()).isPresent()) {
       long elapsed = transition.holds().elapsedMicros(was.time().nowMicros(), nowMicros());
       outages = outages.withWritesRefusedFor(elapsed);
-    }
-    if (!was.drill().isAboutOverload()) {
-      return;
     }
     if (refusesWrites(transition.after())) {
       outages = outages.startedAt(transition.at()).blamedAt(transition.at());
@@ -392,8 +394,13 @@ final class DrillProgressReducer {
     }
   }
 
-  private static boolean refusesWrites(ConsoleState state) {
-    return WriteRefusal.of(state).equals(Optional.of(WriteRefusal.OPERATOR));
+  private boolean refusesWrites(ConsoleState state) {
+    return WriteRefusal.of(state)
+        .filter(
+            reason ->
+                was.drill().isPlannedChange()
+                    || (was.drill().isAboutOverload() && reason == WriteRefusal.OPERATOR))
+        .isPresent();
   }
 
   private void onCommandCompleted(Fact.CommandCompleted f) {
@@ -424,17 +431,17 @@ final class DrillProgressReducer {
   }
 
   /** Only an acknowledged write is a loss. A value that was read later can still be corrected. */
-  private void onKeyChanged(Fact.KeyChanged change) {
-    String key = change.key();
-    String value = change.value();
+  private void onKeyChanged(Fact.KeyChanged write) {
+    String key = write.key();
+    String value = write.value();
     values = values.withOutsideKey(key);
     masked = masked.withWrite(key, transition.at(), null, was.drill(), intactReplicas);
     if (value == null) {
-      if (change.acknowledged()) {
+      if (write.acknowledged()) {
         values = values.withDeleted(List.of(key), was.drill());
       }
       values = values.withWrite(key, was.drill().rightValue(key).isEmpty(), transition.at());
-    } else if (change.acknowledged()) {
+    } else if (write.acknowledged()) {
       onWrite(new OperatorCommand.ClientWrite(key, value));
     } else {
       onValue(key, value);

@@ -72,6 +72,7 @@ public final class DrillReducer {
       TraineeResponse response,
       DataSafety data,
       ClusterLeft left,
+      ChangeProgress change,
       @Nullable CausedOutage causedOutage,
       Outages outages,
       long missing,
@@ -93,6 +94,7 @@ public final class DrillReducer {
           response,
           data,
           left,
+          change,
           causedOutage,
           outages,
           count,
@@ -120,10 +122,18 @@ public final class DrillReducer {
      * end before another team's repair, which is not the trainee's omission.
      */
     boolean asksForRecovery() {
+      if (drill.isPlannedChange()) {
+        return end != DrillEnd.POSTPONED;
+      }
       return drill.goals() != null
           || (left.goals() != null
               && drill.selectMalfunctions(seed).stream()
                   .allMatch(each -> each.repairedAfterMs() == 0));
+    }
+
+    /** A postponed change leaves its weakness to others. */
+    boolean asksForRepair() {
+      return drill.asksForRepair() && end != DrillEnd.POSTPONED;
     }
 
     /** A drill whose cure stops all members sets no penalty for that. */

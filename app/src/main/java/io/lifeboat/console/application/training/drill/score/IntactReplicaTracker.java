@@ -119,6 +119,7 @@ public record IntactReplicaTracker(
     Damage damage =
         switch (command) {
           case NemesisCommand.DamageFiles c -> new Damage(c.node(), Defect.FILES);
+          case NemesisCommand.DeleteWal c -> new Damage(c.node(), Defect.FILES);
           case NemesisCommand.TearStore c -> new Damage(c.node(), Defect.STORE);
           case NemesisCommand.WipeDisk c -> new Damage(c.node(), Defect.STORE);
           case NemesisCommand.CauseHazard c when c.hazard() == Hazard.CORRUPT_STORE ->

@@ -17,6 +17,10 @@ final class MarginCheck {
   private MarginCheck() {}
 
   static Finding of(DrillProgress progress, ConsoleState state) {
+    Finding unsafeStep = progress.change().unsafeStep();
+    if (unsafeStep != null) {
+      return unsafeStep;
+    }
     // Until it has an outcome, the cluster may still refuse it.
     return progress.response().actions().stream()
         .filter(each -> each.spendsMargin() && each.worth() == TraineeAction.Rating.UNNECESSARY)
@@ -39,7 +43,7 @@ final class MarginCheck {
       List<NodeId> behind = progress.drill().goals() == null ? List.of() : findLagging(state);
       return service.margin() - behind.size() >= wanted
           ? Finding.met(ChecklistMsg.MEMBERS_WORKING, service.available(), service.voters())
-          : Finding.open(ChecklistMsg.MEMBERS_BEHIND, behind);
+          : Finding.open(ChecklistMsg.MEMBERS_BEHIND, behind).askedIf(progress.asksForRecovery());
     }
     Finding open =
         service.available() == service.voters()

@@ -67,6 +67,7 @@ public record SampledOutputs(List<Fact.OutputSampled> samples) {
       case HOST_STARVED -> List.of(TroubleSign.STOPPED_PROCESS, TroubleSign.FSYNC_TIMES);
       case NODE_FROZEN -> List.of(TroubleSign.STOPPED_PROCESS, TroubleSign.NO_ANSWER);
       case LINK_SLOW -> List.of(TroubleSign.ROUND_TRIPS, TroubleSign.FSYNC_TIMES);
+      case NODE_ISOLATED -> List.of(TroubleSign.NO_LEADER);
       case LINK_CUT -> List.of(TroubleSign.NO_LEADER, TroubleSign.LOST_PEER);
       case CERTIFICATE_EXPIRY ->
           List.of(TroubleSign.REJECTED_CONNECTION, TroubleSign.EXPIRED_CERTIFICATE);

@@ -143,6 +143,12 @@ public final class ScoreCalculator {
       return new Line(
           Kind.TASK, task.task().id(), 0, task.task().points(), Text.of(DrillMsg.LINE_ENDED_EARLY));
     }
+    if (task.task().standard() instanceof Standard.Changed
+        && progress.end() == DrillEnd.POSTPONED
+        && task.heldSinceMicros() == null) {
+      DrillMsg why = task.isCompleted() ? DrillMsg.LINE_POSTPONED : DrillMsg.LINE_POSTPONED_WRONGLY;
+      return new Line(Kind.TASK, task.task().id(), task.points(), points, Text.of(why));
+    }
     Long took = task.durationMicros();
     double seconds = took == null ? 0 : took / MICROS_PER_SECOND;
     double within = task.task().withinMs() / 1_000.0;
@@ -241,6 +247,13 @@ public final class ScoreCalculator {
                 0,
                 Text.of(DrillMsg.LINE_ENDANGERED, name(action))));
       }
+    }
+    Checklist.Finding unsafeStep = progress.change().unsafeStep();
+    if (unsafeStep != null
+        && progress.response().actions().stream().noneMatch(TraineeAction::endangered)) {
+      lines.add(
+          new Line(
+              Kind.QUORUM_ENDANGERED, "", -penalties.quorumEndangered(), 0, unsafeStep.detail()));
     }
     long levers =
         progress.response().actions().stream()

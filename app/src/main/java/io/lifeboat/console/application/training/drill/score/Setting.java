@@ -121,6 +121,7 @@ record Setting(Kind kind, String name) {
               .allMatch(
                   flag ->
                       flags(start).contains(flag)
+                          || drill.changes().stream().anyMatch(each -> each.flag().equals(flag))
                           || EngineAdapters.of(now).isHarmless(flag, drill.isAboutSpace()));
     };
   }

@@ -74,6 +74,8 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
       case Standard.Members members -> checkMembers(members);
       case Standard.HasSpace _ -> checkSpace().or(this::checkService);
       case Standard.Healthy _ -> checkHealth();
+      case Standard.Changed asks ->
+          new ChangeConditions(asks, now, progress).findMissing().or(this::checkAfterChange);
       case Standard.Acknowledge _,
           Standard.Diagnose _,
           Standard.Act _,
@@ -217,6 +219,23 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
     StoreUse first = progress.left().start().quota().databases().get(node);
     Fact.StoreMeasured size = progress.data().store().sizes().get(node);
     return first == null || size == null || 2 * size.bytes() <= first.quotaBytes();
+  }
+
+  /** A weakness is for the checklist to judge, so that the task does not name it. */
+  private Optional<Text> checkAfterChange() {
+    int voters = now.members().voters().size();
+    int wanted = progress.drill().initialCluster().nodes();
+    return require(voters == wanted, DrillMsg.MISSING_COUNT, voters, wanted)
+        .or(
+            () ->
+                requireEach(
+                    now.members().voters(),
+                    node ->
+                        !progress.change().started().contains(node)
+                            || ChangeCheck.weakMembers(progress).contains(node)
+                            || followsLeader(node),
+                    DrillMsg.MISSING_NODE))
+        .or(this::checkService);
   }
 
   // Members

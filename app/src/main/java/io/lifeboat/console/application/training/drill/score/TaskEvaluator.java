@@ -69,12 +69,16 @@ final class TaskEvaluator {
   }
 
   /** The task at the end of the drill. Ending early leaves a standing task undecided. */
-  static TaskState finish(TaskState task, DrillEnd end, long atMicros) {
+  static TaskState finish(TaskState task, DrillProgress progress, long atMicros) {
     if (task.stage().isOver()) {
       return task;
     }
+    if (task.task().standard() instanceof Standard.Changed
+        && ChangeCheck.isRightlyPostponed(progress)) {
+      return task.markPostponed(atMicros);
+    }
     if (task.task().standard() instanceof Standard.Standing) {
-      return end == DrillEnd.GIVEN_UP ? task : task.markMet(atMicros, 0);
+      return progress.end() == DrillEnd.GIVEN_UP ? task : task.markMet(atMicros, 0);
     }
     return task.stage() == Stage.OPEN ? task.markMissed(atMicros) : task;
   }
@@ -88,6 +92,8 @@ final class TaskEvaluator {
     return switch (standing) {
       case Standard.KeepServing(long most) ->
           progress.unservedMicros(at) - progress.excusedMicros(at) > most * MICROS_PER_MS;
+      case Standard.LeaderLast() -> progress.change().tookLeaderEarly();
+      case Standard.BackupFirst() -> progress.change().beganWithoutBackup();
       // Until the end, a later restore can bring the writes back.
       case Standard.KeepData() ->
           progress.data().riskMicros() != null

@@ -1,5 +1,8 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.console.application.text.BilingualText;
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import java.util.Comparator;
@@ -82,6 +85,21 @@ public record TaskState(
     Stage next = due == null || atMicros <= due - heldLaterMicros ? Stage.MET : Stage.LATE;
     return new TaskState(
         task, next, givenMicros, heldSinceMicros, atMicros, hints, pausedMicros - heldLaterMicros);
+  }
+
+  /** The author's text would say that the change was made. */
+  TaskState markPostponed(long atMicros) {
+    DrillTask postponed =
+        new DrillTask(
+            task.id(),
+            task.cue(),
+            task.standard(),
+            task.withinMs(),
+            BilingualText.of(Text.of(DrillMsg.POSTPONED_MET)),
+            task.notMet(),
+            task.hints(),
+            task.points());
+    return new TaskState(postponed, Stage.MET, givenMicros, null, atMicros, hints, pausedMicros);
   }
 
   TaskState markMissed(long atMicros) {

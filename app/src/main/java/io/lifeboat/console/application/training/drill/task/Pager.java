@@ -37,7 +37,10 @@ public final class Pager {
   List<AlarmLine> pages() {
     DrillStatus status = session.status();
     Long begun = status.begunMicros();
-    if (begun == null || status.workplace() == Workplace.TERMINAL_ONLY) {
+    // Alerts are silenced for a planned change, as in a maintenance window.
+    if (begun == null
+        || status.workplace() == Workplace.TERMINAL_ONLY
+        || session.drill().isPlannedChange()) {
       return List.of();
     }
     return seen.get().alarms().active().stream()
@@ -58,7 +61,9 @@ public final class Pager {
     if (status.phase() != DrillStatus.Phase.RUNNING) {
       return false;
     }
-    return (isOnCall && !pages().isEmpty())
+    // A busy machine may raise an alert before there is anything to find.
+    boolean isFaultComplete = session.hasInjectedAll() || !session.drill().needsTerminal();
+    return (isOnCall && isFaultComplete && !pages().isEmpty())
         || !session.drill().asksFor(Standard.Timed.class)
         || status.tasks().stream()
             .filter(task -> task.task().standard() instanceof Standard.Timed)

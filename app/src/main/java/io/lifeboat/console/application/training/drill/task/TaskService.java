@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -74,8 +75,16 @@ public final class TaskService {
         return TerminalReply.of(Result.REFUSED, messages.get(ShellMsg.NO_DIAGNOSIS));
       }
       return rest.isEmpty()
-          ? listChoices(messages)
-          : whileRunning(messages, () -> diagnose(rest, messages));
+          ? listChoices(ShellMsg.CHOICES, messages)
+          : whileRunning(messages, () -> withDiagnosis(action, rest, messages, this::submit));
+    }
+    if (action.equals("postpone")) {
+      if (!session.drill().isPlannedChange()) {
+        return TerminalReply.of(Result.REFUSED, messages.get(ShellMsg.NO_CHANGE));
+      }
+      return rest.isEmpty()
+          ? listChoices(ShellMsg.REASONS, messages)
+          : whileRunning(messages, () -> withDiagnosis(action, rest, messages, this::postpone));
     }
     if (action.equals("finish") && (rest.isEmpty() || rest.equalsIgnoreCase("now"))) {
       // A script cannot know whether the drill has just ended by itself.
@@ -154,7 +163,7 @@ public final class TaskService {
         : notConfirmed(messages);
   }
 
-  private TerminalReply listChoices(Messages messages) {
+  private TerminalReply listChoices(ShellMsg heading, Messages messages) {
     List<List<String>> rows =
         session.status().choices().stream()
             .map(kind -> List.of(TypedDiagnosis.synopsis(kind), messages.get(kind.label())))
@@ -162,19 +171,23 @@ public final class TaskService {
     return TerminalReply.done(
         Columns.formatTable(rows, _ -> false).stream()
             .map(String::stripTrailing)
-            .collect(Collectors.joining("\n", messages.get(ShellMsg.CHOICES) + "\n", "")));
+            .collect(Collectors.joining("\n", messages.get(heading) + "\n", "")));
   }
 
-  private TerminalReply diagnose(String typed, Messages messages) {
+  private TerminalReply withDiagnosis(
+      String action,
+      String typed,
+      Messages messages,
+      BiFunction<TypedDiagnosis.Valid, Messages, TerminalReply> use) {
     DrillStatus status = session.status();
     // The trainee may have replaced the faulty member before naming it.
     Set<NodeId> nodes = new TreeSet<>(status.nodes());
     IntStream.rangeClosed(1, session.drill().initialCluster().nodes())
         .forEach(number -> nodes.add(new NodeId("n" + number)));
-    return switch (TypedDiagnosis.parse(typed, status.choices(), List.copyOf(nodes))) {
+    return switch (TypedDiagnosis.parse(action, typed, status.choices(), List.copyOf(nodes))) {
       case TypedDiagnosis.Invalid(Text reason) ->
           TerminalReply.of(Result.MISTAKE, messages.format(reason));
-      case TypedDiagnosis.Valid valid -> submit(valid, messages);
+      case TypedDiagnosis.Valid valid -> use.apply(valid, messages);
     };
   }
 
@@ -188,6 +201,16 @@ public final class TaskService {
     Text verdict = DrillFormatter.verdict(status.diagnoses().get(before));
     Text team = status.outstanding().otherTeam();
     return done(messages, team == null ? List.of(verdict) : List.of(verdict, team));
+  }
+
+  private TerminalReply postpone(TypedDiagnosis.Valid reason, Messages messages) {
+    if (!session.status().mayPostpone()) {
+      return TerminalReply.of(Result.REFUSED, messages.get(ShellMsg.NO_CHANGE));
+    }
+    session.postpone(reason.kind(), reason.nodes());
+    return session.await(() -> session.status().phase().hasEnded(), CONFIRM_LIMIT)
+        ? done(messages, List.of(describeEnd()))
+        : notConfirmed(messages);
   }
 
   private TerminalReply finish(boolean now, Messages messages) {

@@ -15,14 +15,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The words after {@code lifeboat task answer}. */
+/** The words after {@code lifeboat task answer} or {@code postpone}. */
 sealed interface TypedDiagnosis {
   record Valid(MalfunctionKind kind, List<NodeId> nodes) implements TypedDiagnosis {}
 
   record Invalid(Text reason) implements TypedDiagnosis {}
 
   /** The order of the words, their case and what separates them do not matter. */
-  static TypedDiagnosis parse(String typed, List<MalfunctionKind> choices, List<NodeId> known) {
+  static TypedDiagnosis parse(
+      String action, String typed, List<MalfunctionKind> choices, List<NodeId> known) {
     List<String> words = new ArrayList<>();
     Set<NodeId> nodes = new LinkedHashSet<>();
     for (String word : split(typed)) {
@@ -49,7 +50,7 @@ sealed interface TypedDiagnosis {
               .orElseGet(() -> Text.of(ShellMsg.UNKNOWN_CAUSE, name)));
     }
     return kind.isNodeSpecific() && nodes.isEmpty()
-        ? new Invalid(Text.of(ShellMsg.NEEDS_NODE, synopsis(kind)))
+        ? new Invalid(Text.of(ShellMsg.NEEDS_NODE, action + " " + synopsis(kind)))
         : new Valid(kind, List.copyOf(nodes));
   }
 

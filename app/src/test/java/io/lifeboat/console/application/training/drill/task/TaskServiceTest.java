@@ -106,6 +106,25 @@ class TaskServiceTest {
   }
 
   @Test
+  void onlyPlannedChangeCanBePostponed() {
+    start(DRILL);
+
+    assertThat(task("postpone node-killed n1").result()).isEqualTo(Result.REFUSED);
+  }
+
+  @Test
+  void postponingNeedsReasonAndEndsTheDrill() throws Exception {
+    String text = BuiltInDrills.load("patch-all-nodes").text();
+    open(DrillParser.parse("mine", text.replace("nonePercent\": 50", "nonePercent\": 100")));
+    cluster.start();
+    passUntil(() -> session.status().mayPostpone());
+
+    assertThat(task("postpone").output()).contains("node-behind NODE");
+    assertThat(task("postpone node-behind").result()).isEqualTo(Result.MISTAKE);
+    assertThat(task("postpone node-behind n2").output()).contains("Not passed", "was healthy");
+  }
+
+  @Test
   void answerPrintsItsOwnVerdict() {
     start(DRILL);
     assertThat(task("answer node killed n2,n3").output()).contains("Wrong", "n2 and n3");

@@ -1,0 +1,32 @@
+package io.lifeboat.console.application.training.drill.file;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand;
+
+/** What a planned change does to each member. */
+public enum Change {
+  RESTART,
+  /** A member under another name takes its place. */
+  MOVE,
+  /** It restarts with a flag. */
+  FLAG,
+  DEFRAGMENT,
+  /** It gets a new certificate. */
+  RENEW,
+  /** It restarts with the next minor version. */
+  UPGRADE;
+
+  public boolean needsExternalEngine() {
+    return this != RESTART && this != MOVE;
+  }
+
+  /** Whether it needs this command, although that takes a working member away. */
+  public boolean needs(Command command) {
+    return switch (command) {
+      case OperatorCommand.StopNode _ -> this != DEFRAGMENT && this != RENEW;
+      case OperatorCommand.RestartNode _ -> this == RESTART || this == FLAG || this == UPGRADE;
+      case OperatorCommand.RemoveNode _, OperatorCommand.ReplaceNode _ -> this == MOVE;
+      default -> false;
+    };
+  }
+}
