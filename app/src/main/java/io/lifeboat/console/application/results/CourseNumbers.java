@@ -14,7 +14,7 @@ public final class CourseNumbers {
 
   /** Empty for a drill that is not part of the course. */
   public static OptionalInt of(String drill) {
-    int index = BuiltInDrills.NAMES.indexOf(drill);
+    int index = BuiltInDrills.ALL.indexOf(drill);
     return index < 0 ? OptionalInt.empty() : OptionalInt.of(index + 1);
   }
 
