@@ -11,6 +11,12 @@ import java.util.Map;
 public record Requests(Map<RequestPriority, Figures> priorities) {
   public static final Requests NONE = new Requests(Map.of());
 
+  /**
+   * An answer that takes longer is late. The service counts as down after the same time without
+   * answers, so no stall passes without a request that is late or not served.
+   */
+  public static final long LATE_MS = 250;
+
   /** Those of one priority. Older recordings have no latencies. */
   public record Figures(RequestCounts counts, Latencies latencies) {
     Figures plus(Figures other) {
@@ -44,6 +50,17 @@ public record Requests(Map<RequestPriority, Figures> priorities) {
     return priorities.values().stream()
         .map(Figures::latencies)
         .reduce(Latencies.NONE, Latencies::plus);
+  }
+
+  /** The answers that took longer than {@link #LATE_MS}; 0 without latencies. */
+  public long late() {
+    long late = 0;
+    for (Figures each : priorities.values()) {
+      for (Map.Entry<Long, Long> bucket : each.latencies.ms().entrySet()) {
+        late += bucket.getKey() > LATE_MS ? bucket.getValue() : 0;
+      }
+    }
+    return late;
   }
 
   public Requests plus(Requests other) {

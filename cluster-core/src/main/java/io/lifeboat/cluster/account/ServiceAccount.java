@@ -4,6 +4,7 @@ import io.lifeboat.cluster.collect.BinarySearch;
 import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.Latencies;
@@ -18,17 +19,26 @@ import java.util.List;
  *
  * @param total all requests of the run
  * @param slots the last slots of time that had requests, oldest first
+ * @param retries the last periods in which clients sent requests again, oldest first
  */
-public record ServiceAccount(Requests total, Chronicle<Slot> slots, Source source) {
+public record ServiceAccount(
+    Requests total, Chronicle<Slot> slots, Chronicle<Retries> retries, Source source) {
   /** 68 minutes, which covers the longest scenario. */
   private static final int MAX_SLOTS = 16_384;
 
   public static final long SLOT_MICROS = DueRequests.SLOT_MS * 1_000;
   public static final ServiceAccount EMPTY =
-      new ServiceAccount(Requests.NONE, Chronicle.ofCapacity(MAX_SLOTS), Source.TOTALS);
+      new ServiceAccount(
+          Requests.NONE,
+          Chronicle.ofCapacity(MAX_SLOTS),
+          Chronicle.ofCapacity(MAX_SLOTS),
+          Source.TOTALS);
 
   /** The requests that were due in {@link #SLOT_MICROS} from this time on. */
   public record Slot(long fromMicros, Requests requests) {}
+
+  /** Attempts after a request's first. They add load, but have no outcome of their own. */
+  public record Retries(long fromMicros, long toMicros, long count) {}
 
   /** The kind of figures that came last. */
   public enum Source {
@@ -54,9 +64,11 @@ public record ServiceAccount(Requests total, Chronicle<Slot> slots, Source sourc
   public ServiceAccount next(Fact fact, long atMicros) {
     if (fact instanceof Fact.GatewayFigures figures) {
       List<DueRequests> reports = figures.requests();
-      return reports == null
-          ? plus(byEndTime(figures.classes(), atMicros), Source.CLASSES)
-          : plus(reports, Source.DUE_TIMES);
+      ServiceAccount next =
+          reports == null
+              ? plus(byEndTime(figures.classes(), atMicros), Source.CLASSES)
+              : plus(reports, Source.DUE_TIMES);
+      return next.plusRetries(figures, atMicros);
     }
     if (fact instanceof Fact.ClientOperations totals && !knowsDueTimes()) {
       return plus(
@@ -74,7 +86,17 @@ public record ServiceAccount(Requests total, Chronicle<Slot> slots, Source sourc
       added = added.plus(requests);
       next = add(next, new Slot(report.slotMs() * 1_000, requests));
     }
-    return new ServiceAccount(total.plus(added), next, from);
+    return new ServiceAccount(total.plus(added), next, retries, from);
+  }
+
+  private ServiceAccount plusRetries(Fact.GatewayFigures figures, long atMicros) {
+    AttemptFigures attempts = figures.attempts();
+    if (attempts == null || attempts.retries() == 0) {
+      return this;
+    }
+    long from = atMicros - Math.max(1, figures.periodMs()) * 1_000;
+    return new ServiceAccount(
+        total, slots, retries.plus(new Retries(from, atMicros, attempts.retries())), source);
   }
 
   /** If a slot is first reported after a later one, its requests go to that one. */
@@ -128,6 +150,21 @@ public record ServiceAccount(Requests total, Chronicle<Slot> slots, Source sourc
   public List<Slot> slotsBetween(long fromMicros, long toMicros) {
     int first = firstFrom(slots, fromMicros - SLOT_MICROS / 2);
     return slots.subList(first, Math.max(first, firstFrom(slots, toMicros - SLOT_MICROS / 2)));
+  }
+
+  /** The clients' retries in this time. A period that reaches beyond it counts in proportion. */
+  public long retriesBetween(long fromMicros, long toMicros) {
+    int first =
+        BinarySearch.first(0, retries.size(), place -> retries.get(place).toMicros > fromMicros);
+    double sum = 0;
+    for (Retries each : retries.subList(first, retries.size())) {
+      if (each.fromMicros >= toMicros) {
+        break;
+      }
+      long overlap = Math.min(toMicros, each.toMicros) - Math.max(fromMicros, each.fromMicros);
+      sum += (double) each.count * overlap / (each.toMicros - each.fromMicros);
+    }
+    return Math.round(sum);
   }
 
   /** The requests that were due in this time. */

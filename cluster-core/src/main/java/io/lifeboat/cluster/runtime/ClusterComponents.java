@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.degradation.control.DegradationController;
 import io.lifeboat.cluster.degradation.control.HealthGauge;
@@ -86,7 +87,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates the parts of a cluster and wires them together. */
 final class ClusterComponents {
   private static final long ATTEMPT_TIMEOUT_MS = 250;
-  private static final long UNAVAILABLE_AFTER_MS = 250;
+  private static final long UNAVAILABLE_AFTER_MS = Requests.LATE_MS;
 
   final DataDirectory data;
   final TcpEndpoints tcp;

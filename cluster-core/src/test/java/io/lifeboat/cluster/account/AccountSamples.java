@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.account;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.DueRequests;
@@ -24,5 +25,12 @@ public final class AccountSamples {
               0);
     }
     return account;
+  }
+
+  /** The report of a second with these requests, and this many retries of impatient clients. */
+  public static Fact.GatewayFigures second(List<DueRequests> reports, long retries) {
+    AttemptFigures attempts = new AttemptFigures(retries, 0, 0);
+    return new Fact.GatewayFigures(
+        1_000, List.of(), List.of(), BREAKER, 0, 0, 0, 0, reports, attempts, null);
   }
 }

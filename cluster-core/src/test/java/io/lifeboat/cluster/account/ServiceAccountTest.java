@@ -12,6 +12,7 @@ import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestKind;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -106,5 +107,31 @@ class ServiceAccountTest {
   @Property
   void bucketIsCloseUpperBound(@ForAll @LongRange(max = 100_000_000) long micros) {
     assertThat(Latencies.bucketMs(micros) * 1_000).isBetween(micros, micros + micros / 10 + 1_000);
+  }
+
+  @Test
+  void answerIsLateOnlyBeyondLimit() {
+    long limit = Requests.LATE_MS * 1_000;
+    Latencies latencies =
+        new Latencies(Map.of(Latencies.bucketMs(limit), 7L, Latencies.bucketMs(limit + 1), 3L));
+    RequestCounts counts = new RequestCounts(10, 10, 0, 0, 0, 0, 0);
+
+    assertThat(accountOf(List.of(new DueRequests(0, NORMAL, counts, latencies))).total().late())
+        .isEqualTo(3);
+    assertThat(accountOf(List.of(served(0))).total().late()).isZero();
+  }
+
+  @Test
+  void retriesAreSpreadOverTheirPeriodAndAreNoRequests() {
+    ServiceAccount account =
+        ServiceAccount.EMPTY
+            .next(AccountSamples.second(List.of(), 400), 1_250_000)
+            .next(AccountSamples.second(List.of(), 800), 2_250_000);
+
+    assertThat(account.retriesBetween(0, 1_000_000)).isEqualTo(300);
+    assertThat(account.retriesBetween(1_000_000, 2_000_000)).isEqualTo(700);
+    assertThat(account.retriesBetween(2_250_000, 9_000_000)).isZero();
+    assertThat(account.total()).isEqualTo(Requests.NONE);
+    assertThat(account.slots()).isEmpty();
   }
 }
