@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param connectionsRefused null in older reports
  * @param stepTimesMs when each step was carried out, by its number; null in older reports, whose
  *     other times count from the first acknowledged write
+ * @param offered the whole seconds that had requests; null in older reports
  */
 public record ComparedRun(
     Variant variant,
@@ -24,13 +25,26 @@ public record ComparedRun(
     List<ServiceMoment> service,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<RingMoment> nodes,
     @Nullable Long connectionsRefused,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<Integer, Long> stepTimesMs) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<Integer, Long> stepTimesMs,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<ServiceSecond> offered) {
   public ComparedRun {
     service = List.copyOf(service);
     nodes = nodes == null ? null : List.copyOf(nodes);
+    offered = offered == null ? null : List.copyOf(offered);
     if (stepTimesMs != null) {
       stepTimesMs = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(stepTimesMs)));
     }
+  }
+
+  /** A result without the times at which requests were due. */
+  public ComparedRun(
+      Variant variant,
+      ScenarioReport report,
+      List<ServiceMoment> service,
+      @Nullable List<RingMoment> nodes,
+      @Nullable Long connectionsRefused,
+      @Nullable Map<Integer, Long> stepTimesMs) {
+    this(variant, report, service, nodes, connectionsRefused, stepTimesMs, null);
   }
 
   /** A result without the times of the steps. */

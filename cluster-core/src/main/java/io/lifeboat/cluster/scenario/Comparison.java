@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.account.Requests;
+import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -40,11 +42,13 @@ public final class Comparison {
    */
   private static final class Timelines implements RunListener {
     private static final long MICROS_PER_MS = 1_000;
+    private static final long SECOND_MS = 1_000;
 
     private final FactListener listener;
     private final List<ServiceMoment> service = new ArrayList<>();
     private final NodeStateTimeline nodes = new NodeStateTimeline();
     private final Map<Integer, Long> steps = new TreeMap<>();
+    private ServiceAccount account = ServiceAccount.EMPTY;
     private long refused;
     private long beganMicros = -1;
 
@@ -71,6 +75,7 @@ public final class Comparison {
     private synchronized void add(FactRecord record) {
       long atMs =
           beganMicros < 0 ? 0 : Math.max(0, record.atMicros() - beganMicros) / MICROS_PER_MS;
+      account = account.next(record);
       nodes.accept(record.fact(), atMs);
       if (record.fact() instanceof Fact.ConnectionRefused) {
         refused++;
@@ -95,7 +100,22 @@ public final class Comparison {
           service,
           variant.algorithm() == null ? null : nodes.all(),
           refused,
-          steps);
+          steps,
+          beganMicros >= 0 && account.knowsDueTimes() ? offered(report.durationMs()) : null);
+    }
+
+    private List<ServiceSecond> offered(long durationMs) {
+      List<ServiceSecond> seconds = new ArrayList<>();
+      for (long ms = 0; ms + SECOND_MS <= durationMs; ms += SECOND_MS) {
+        long from = beganMicros + ms * MICROS_PER_MS;
+        long to = from + SECOND_MS * MICROS_PER_MS;
+        Requests due = account.between(from, to);
+        long retries = account.retriesBetween(from, to);
+        if (retries > 0 || !due.equals(Requests.NONE)) {
+          seconds.add(new ServiceSecond(ms, due.counts(), due.late(), retries));
+        }
+      }
+      return seconds;
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.JsonErrors;
 import io.lifeboat.cluster.text.JsonMappers;
@@ -10,6 +11,7 @@ import io.lifeboat.cluster.text.TextTooLongException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
@@ -82,6 +84,10 @@ public final class ComparisonReader {
         throw new BadReportException(FileError.IMPOSSIBLE_RUN.of(number));
       }
       validate(number, run.service());
+      List<ServiceSecond> offered = run.offered();
+      if (offered != null) {
+        validateSeconds(number, offered, run.report().durationMs());
+      }
     }
   }
 
@@ -100,6 +106,36 @@ public final class ComparisonReader {
         throw new BadReportException(FileError.IMPOSSIBLE_MOMENT.of(i + 1, run, moment));
       }
       last = moment.atMs();
+    }
+  }
+
+  private static void validateSeconds(int run, List<ServiceSecond> seconds, long durationMs)
+      throws BadReportException {
+    if (seconds.size() > Comparison.MAX_MOMENTS) {
+      throw new BadReportException(FileError.TOO_MANY_MOMENTS.of(run, Comparison.MAX_MOMENTS));
+    }
+    long last = -1;
+    for (int i = 0; i < seconds.size(); i++) {
+      ServiceSecond second = seconds.get(i);
+      RequestCounts counts = second.counts();
+      boolean hasNegative =
+          LongStream.of(
+                  counts.served(),
+                  counts.fromReplica(),
+                  counts.refused(),
+                  counts.failed(),
+                  counts.notKnown(),
+                  counts.notSent(),
+                  second.late(),
+                  second.retries())
+              .anyMatch(count -> count < 0);
+      if (hasNegative
+          || second.fromMs() <= last
+          || second.fromMs() >= durationMs
+          || second.late() > counts.answered()) {
+        throw new BadReportException(FileError.IMPOSSIBLE_MOMENT.of(i + 1, run, second));
+      }
+      last = second.fromMs();
     }
   }
 

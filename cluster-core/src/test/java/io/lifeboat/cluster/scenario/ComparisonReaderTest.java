@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PriorityFigures;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Strategy;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -28,6 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ComparisonReaderTest {
   private static final ServiceMoment MOMENT = new ServiceMoment(250, 250, 50, 1, 2);
+  private static final ServiceSecond SECOND =
+      new ServiceSecond(3_000, new RequestCounts(60, 50, 0, 10, 0, 0, 0), 12, 34);
   private static final ComparisonReport REPORT =
       new ComparisonReport(
           "leader-loss",
@@ -69,7 +72,11 @@ class ComparisonReaderTest {
                     new ReadAudit(50, 3, 0, 7),
                     List.of(new PriorityFigures(RequestPriority.NORMAL, 0, 90, 1_200)))
                 : null),
-        List.of(MOMENT, new ServiceMoment(500, 250, 0, 0, 0)));
+        List.of(MOMENT, new ServiceMoment(500, 250, 0, 0, 0)),
+        null,
+        null,
+        null,
+        known ? List.of(SECOND) : null);
   }
 
   @Test
@@ -100,6 +107,9 @@ class ComparisonReaderTest {
           "periodMs": 250                   | "periodMs": 0                       | moment 1 of run 1
           "atMs": 500                       | "atMs": 100                         | moment 2 of run 1
           "acknowledged": 50                | "acknowledged": -1                  | moment 1 of run 1
+          "late": 12                        | "late": 51                          | moment 1 of run 2
+          "retries": 34                     | "retries": -1                       | moment 1 of run 2
+          "fromMs": 3000                    | "fromMs": 15000                     | moment 1 of run 2
           "nodes": 1                        | "nodes": 0                          | no nodes
           """)
   void rejectsNonReportInput(String pattern, String replacement, String told) {

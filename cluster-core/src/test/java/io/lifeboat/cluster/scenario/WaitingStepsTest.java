@@ -3,23 +3,30 @@ package io.lifeboat.cluster.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lifeboat.cluster.account.AccountSamples;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.DueRequests;
+import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -158,6 +165,44 @@ class WaitingStepsTest {
     assertThat(run.report().steps().getLast().atMs()).isZero();
     assertThat(run.stepTimesMs())
         .hasEntrySatisfying(2, ms -> assertThat(ms).isGreaterThanOrEqualTo(600));
+  }
+
+  @Test
+  void comparisonKeepsLateAnswersInSecondInWhichTheyWereDue() throws Exception {
+    Scenario scenario =
+        ScenarioParserTest.scenario(3, 1_000, "{\"atMs\": 0, \"do\": \"step-down\"}");
+    RequestCounts counts = new RequestCounts(10, 10, 0, 0, 0, 0, 0);
+    Latencies latencies = new Latencies(Map.of(9L, 6L, 700L, 4L));
+    AtomicLong stepMicros = new AtomicLong();
+    ScenarioRunner runner =
+        new ScenarioRunner(
+            config -> {
+              cluster = new ScriptedCluster(config);
+              onStepDown(
+                  cluster,
+                  () -> {
+                    long slot = DueRequests.slotMsOf(stepMicros.get() + 250_000);
+                    DueRequests due =
+                        new DueRequests(slot, RequestPriority.NORMAL, counts, latencies);
+                    cluster.tell(AccountSamples.second(List.of(due), 0));
+                  });
+              return cluster;
+            },
+            LIMITS);
+
+    ComparedRun run =
+        new Comparison(runner)
+            .run(
+                scenario,
+                scenario.config(42),
+                Variant.of(ToleranceLevel.LOW),
+                record -> {
+                  if (record.fact() instanceof Fact.CommandRequested) {
+                    stepMicros.set(record.atMicros());
+                  }
+                });
+
+    assertThat(run.offered()).containsExactly(new ServiceSecond(0, counts, 4, 0));
   }
 
   @Test
