@@ -3,13 +3,16 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.clients.ClientSamples;
+import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.SampleDemo;
+import io.lifeboat.console.ui.kit.theme.Theme;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import javafx.scene.Node;
@@ -35,9 +38,13 @@ class ClientsTabTest extends GuiTest {
   }
 
   private void load(int seconds, RequestCounts counts) {
+    load(seconds, counts, 9, 0);
+  }
+
+  private void load(int seconds, RequestCounts counts, long latencyMs, long retries) {
     for (int i = 0; i < seconds; i++) {
       cluster.calm(1);
-      cluster.tell(ClientSamples.second(micros.get() - 1_000_000, counts));
+      cluster.tell(ClientSamples.second(micros.get() - 1_000_000, counts, latencyMs, retries));
     }
   }
 
@@ -59,7 +66,7 @@ class ClientsTabTest extends GuiTest {
         .contains("of the requests were served", "800 not sent");
     assertThat(textOf("clients-served")).isEqualTo("25 %");
     assertThat(textOf("clients-latency")).isEqualTo("9 ms");
-    assertThat(find("clients-chart").getAccessibleText()).contains("Kill n3");
+    assertThat(find("clients-chart").getAccessibleText()).contains("1 Kill n3");
     assertNothingIsCut("clients-outcomes");
     hoverAt("clients-chart", 0.95, 0.6);
     await(
@@ -70,6 +77,42 @@ class ClientsTabTest extends GuiTest {
     await("the stream", () -> textOf("outcome-not-sent").equals("40 / s"));
     assertThat(textOf("critical-served")).isEqualTo("20 %");
     assertNothingIsCut("clients-streams");
+  }
+
+  @Test
+  void chartShowsStallStormAndManyMarks() throws Exception {
+    click("show-clients");
+    cluster.submit(new NemesisCommand.KillNode(NodeId.of(3), 0));
+    load(3, ClientSamples.SERVED, 800, 0);
+    load(15, ClientSamples.SERVED);
+    cluster.submit(new OperatorCommand.StartNode(NodeId.of(3)));
+    load(10, ClientSamples.TROUBLED);
+    load(10, ClientSamples.SERVED);
+    await("the stall", () -> chartText().contains("300 served late (over 250 ms)"));
+    assertThat(find("clients-missed").getParent().getAccessibleHelp())
+        .contains("Of these, 300 were served late");
+    assertNothingIsCut("clients-stall");
+
+    for (int i = 0; i < 6; i++) {
+      cluster.submit(new NemesisCommand.KillNode(NodeId.of(2), 0));
+      load(1, new RequestCounts(400, 0, 0, 0, 0, 400, 0), 9, 1_200);
+      cluster.submit(new OperatorCommand.StartNode(NodeId.of(2)));
+      load(2, new RequestCounts(400, 0, 0, 0, 0, 400, 0), 9, 1_200);
+    }
+    load(6, ClientSamples.SERVED);
+    await("the storm", () -> chartText().matches("(?s).*21,[56]\\d\\d retries.*"));
+    assertThat(chartText()).contains("Kill n3").containsPattern("\\d Start n2");
+    assertNothingIsCut("clients-storm");
+    language(Language.CHINESE);
+    theme(Theme.DARK);
+    assertThat(chartText()).contains("延迟处理（超过 250 毫秒）");
+    assertNothingIsCut("clients-storm-zh-dark");
+    click("show-degradation");
+    assertNothingIsCut("clients-storm-traffic");
+  }
+
+  private String chartText() {
+    return String.valueOf(find("clients-chart").getAccessibleText());
   }
 
   @Test

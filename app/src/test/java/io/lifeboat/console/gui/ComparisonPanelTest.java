@@ -66,9 +66,14 @@ class ComparisonPanelTest extends GuiTest {
     assertThat(textOf("compare-recovered-low")).isEqualTo("–");
     assertThat(find("compare-recovered-low").getAccessibleText()).contains("not measured");
     assertThat(find("compare-chart-low").getAccessibleText())
-        .isEqualTo(
-            "low: 1,600 acknowledged, 800 refused, 240 failed or not known in 15 s; at most 200"
-                + " acknowledged per second. Steps: kill at 2 s, start at 9 s.");
+        .containsSubsequence(
+            "low",
+            "1,600 served (latency not recorded)",
+            "800 refused",
+            "240 timed out or failed",
+            "The highest load was 200 per second.",
+            "1 kill at 2 s",
+            "2 start at 9 s");
     Path file = folder.resolve("report.json");
     files.next = file;
     click("compare-save");

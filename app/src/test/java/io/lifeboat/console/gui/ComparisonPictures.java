@@ -16,7 +16,9 @@ class ComparisonPictures extends GuiTest {
           if (variant.name().equals("high")) {
             last.await();
           }
-          return ComparedRuns.run(scenario.name(), config.seed(), variant);
+          return variant.name().equals("none")
+              ? ComparedRuns.run(scenario.name(), config.seed(), variant)
+              : ComparedRuns.withStorm(scenario.name(), config.seed(), variant);
         };
     open(new ScriptedCluster(3, true), width, height);
     click("show-comparison");
@@ -48,7 +50,7 @@ class ComparisonPictures extends GuiTest {
     theme(Theme.LIGHT);
     reveal("compare-title");
     shot("comparison-table-en-light-1000x700");
-    reveal("compare-key");
+    reveal("compare-chart-low");
     shot("comparison-charts-en-light-1000x700");
   }
 }

@@ -1,10 +1,14 @@
 package io.lifeboat.console.application.recording.report;
 
+import io.lifeboat.console.application.state.clients.NumberedMark;
+import io.lifeboat.console.application.state.clients.ServiceBar;
 import io.lifeboat.console.application.state.clients.ServiceHistory;
+import io.lifeboat.console.application.state.clients.ServiceLayer;
 import io.lifeboat.console.application.state.clients.ServiceMark;
 import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
+import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
@@ -18,26 +22,28 @@ import org.jspecify.annotations.Nullable;
 /** The clients' chart of a debrief. Its marks are numbered, and listed below it. */
 record ClientsSvg(
     MessageKey heading,
+    Text scale,
     List<Bar> bars,
     List<Mark> marks,
     List<Tick> ticks,
     List<Sample> legend,
     List<Text> notes) {
-  private static final double LEFT = 20;
-  private static final double WIDTH = 960;
-  private static final double HEIGHT = 60;
+  private static final double LEFT = 70;
+  private static final double WIDTH = 910;
+  private static final int HEIGHT = 80;
+  private static final double STALL_HEIGHT = 4;
   private static final double NUMBER_WIDTH = 18;
   private static final int MAX_TICKS = 8;
   private static final long TICK_MICROS = 5_000_000;
   private static final int MAX_MARKS = 16;
 
-  record Bar(String style, double x, double width, double height) {}
+  record Bar(String style, double x, double y, double width, double height) {}
 
   record Mark(int number, double x, double numberX, Text text) {}
 
   record Tick(double x, String text) {}
 
-  record Sample(String style, MessageKey name) {}
+  record Sample(String style, Text name) {}
 
   /** Null without requests. */
   static @Nullable ClientsSvg of(Debrief debrief) {
@@ -51,6 +57,7 @@ record ClientsSvg(
     }
     return new ClientsSvg(
         DrillMsg.BAND_CLIENTS,
+        Text.of(ClientsMsg.SCALE, debrief.clients().scale()),
         bars(debrief),
         marks(debrief),
         ticks(debrief),
@@ -59,58 +66,50 @@ record ClientsSvg(
   }
 
   private static List<Sample> legend(Debrief debrief) {
-    List<Sample> legend =
-        new ArrayList<>(
-            List.of(
-                new Sample("served", DrillMsg.LEGEND_ANSWERED),
-                new Sample("unserved", DrillMsg.LEGEND_UNANSWERED)));
-    if (!debrief.clients().stalls().isEmpty()) {
-      legend.add(new Sample("stall", ClientsMsg.STALL));
+    ServiceHistory history = debrief.clients();
+    List<Sample> legend = new ArrayList<>();
+    for (ServiceLayer layer : history.total().layers()) {
+      legend.add(new Sample(style(layer), layer.label(history.hasLatencies())));
+    }
+    if (!history.stalls().isEmpty()) {
+      legend.add(new Sample("stall", Text.of(ClientsMsg.STALL)));
     }
     return legend;
   }
 
+  private static String style(ServiceLayer layer) {
+    return "layer-" + EnumNames.kebabCase(layer);
+  }
+
   private static List<Bar> bars(Debrief debrief) {
     List<Bar> bars = new ArrayList<>();
-    for (ServiceHistory.Bar bar : debrief.clients().bars()) {
+    double scale = debrief.clients().scale();
+    for (ServiceBar bar : debrief.clients().bars()) {
       double x = x(debrief.elapsedMicros(bar.fromMicros()), debrief);
       double width = x(debrief.elapsedMicros(bar.toMicros()), debrief) - x;
-      long missed = bar.requests() - bar.counts().answered();
-      bars.add(new Bar("served", x, width, HEIGHT));
-      if (missed > 0) {
-        bars.add(new Bar("unserved", x, width, Math.ceil(HEIGHT * missed / bar.requests())));
+      for (ServiceBar.Part part : bar.stack(scale, HEIGHT)) {
+        bars.add(new Bar(style(part.layer()), x, HEIGHT - part.top(), width, part.height()));
       }
     }
     for (ServiceHistory.Stall stall : debrief.clients().stalls()) {
       double x = x(debrief.elapsedMicros(stall.fromMicros()), debrief);
-      bars.add(
-          new Bar(
-              "stall",
-              x,
-              Math.max(1, x(debrief.elapsedMicros(stall.toMicros()), debrief) - x),
-              HEIGHT));
+      double width = Math.max(2, x(debrief.elapsedMicros(stall.toMicros()), debrief) - x);
+      bars.add(new Bar("stall", x, HEIGHT + 2, width, STALL_HEIGHT));
     }
     return bars;
   }
 
-  /** Numbers that would overlap move aside. */
   private static List<Mark> marks(Debrief debrief) {
     List<ServiceMark> shown =
         debrief.chartMarks().stream()
             .sorted(Comparator.comparing(mark -> mark.kind() == ServiceMark.Kind.LOOK))
             .limit(MAX_MARKS)
-            .sorted(Comparator.comparingLong(ServiceMark::atMicros))
             .toList();
-    List<Mark> marks = new ArrayList<>();
-    double free = LEFT;
-    for (ServiceMark mark : shown) {
-      int number = marks.size() + 1;
-      double x = x(debrief.elapsedMicros(mark.atMicros()), debrief);
-      double numberX = Math.clamp(x, free, LEFT + WIDTH - (shown.size() - number) * NUMBER_WIDTH);
-      marks.add(new Mark(number, x, numberX, mark.label()));
-      free = numberX + NUMBER_WIDTH;
-    }
-    return marks;
+    return NumberedMark.of(
+            shown, at -> x(debrief.elapsedMicros(at), debrief), LEFT + WIDTH, NUMBER_WIDTH)
+        .stream()
+        .map(each -> new Mark(each.number(), each.x(), each.numberX(), each.mark().label()))
+        .toList();
   }
 
   private static List<Tick> ticks(Debrief debrief) {

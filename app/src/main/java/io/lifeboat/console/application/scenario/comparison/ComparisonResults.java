@@ -1,10 +1,16 @@
 package io.lifeboat.console.application.scenario.comparison;
 
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.ComparisonReport;
 import io.lifeboat.cluster.scenario.ServiceMoment;
+import io.lifeboat.cluster.scenario.ServiceSecond;
 import io.lifeboat.cluster.scenario.StepReport;
+import io.lifeboat.console.application.state.clients.ServiceBar;
+import io.lifeboat.console.application.state.clients.ServiceHistory;
+import io.lifeboat.console.application.state.clients.ServiceMark;
 import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -24,6 +30,8 @@ public record ComparisonResults(
     List<Column> columns,
     List<RingTimeline> rings) {
   private static final double MS_PER_SECOND = 1_000;
+  private static final long MICROS_PER_MS = 1_000;
+  private static final long SECOND_MICROS = 1_000_000;
 
   public ComparisonResults {
     columns = List.copyOf(columns);
@@ -44,6 +52,9 @@ public record ComparisonResults(
    * @param verdict the verdict of the scenario's own checks
    * @param obstacle one sentence that explains why the run did not take place; null when it did
    * @param seconds how long the load and the steps took
+   * @param clients what the clients got, on the time axis that all runs share
+   * @param hasPlannedMarks whether the report has only the steps' planned times, which can be too
+   *     early
    */
   public record Column(
       String name,
@@ -51,42 +62,27 @@ public record ComparisonResults(
       ComparisonMsg verdict,
       @Nullable String obstacle,
       double seconds,
-      List<RequestSample> moments,
-      List<Mark> steps) {
+      ServiceHistory clients,
+      boolean hasPlannedMarks) {
     public Column {
       figures = Map.copyOf(figures);
-      moments = List.copyOf(moments);
-      steps = List.copyOf(steps);
     }
   }
 
-  /**
-   * How client requests ended between two times, in seconds after the start of the scenario.
-   *
-   * @param acknowledged per second, like the others
-   * @param inVain failed or not answered
-   */
-  public record RequestSample(
-      double from, double to, double acknowledged, double refused, double inVain) {}
-
-  /**
-   * A step, and its time in seconds after the start of the scenario.
-   *
-   * @param planned whether the report has only the planned time, which can be too early
-   */
-  public record Mark(double at, String word, boolean planned) {}
-
   /** Converts a report. */
   public static ComparisonResults of(ComparisonReport report) {
+    long longestMs =
+        report.runs().stream().mapToLong(run -> run.report().durationMs()).max().orElse(0);
+    long spanMicros = Math.max(SECOND_MICROS, longestMs * MICROS_PER_MS);
     return new ComparisonResults(
         report.scenario(),
         report.seed(),
         report.policy(),
-        report.runs().stream().map(ComparisonResults::column).toList(),
+        report.runs().stream().map(run -> column(run, spanMicros)).toList(),
         report.runs().stream().flatMap(run -> RingTimeline.of(run).stream()).toList());
   }
 
-  private static Column column(ComparedRun run) {
+  private static Column column(ComparedRun run, long spanMicros) {
     Map<ComparisonMetric, Number> figures = new EnumMap<>(ComparisonMetric.class);
     for (ComparisonMetric metric : ComparisonMetric.values()) {
       Number value = metric.of(run);
@@ -104,37 +100,48 @@ public record ComparisonResults(
         },
         run.report().obstacle(),
         run.report().durationMs() / MS_PER_SECOND,
-        moments(run),
-        marks(run));
+        ServiceHistory.ofPeriods(spanMicros, periods(run), marks(run), run.offered() != null),
+        run.stepTimesMs() == null && !run.report().steps().isEmpty());
   }
 
-  /** Covers only the load phase, because requests do not matter while the replicas catch up. */
-  private static List<RequestSample> moments(ComparedRun run) {
-    List<RequestSample> moments = new ArrayList<>();
-    for (ServiceMoment each : run.service()) {
-      double from = Math.max(0, (each.atMs() - each.periodMs()) / MS_PER_SECOND);
-      if (each.atMs() - each.periodMs() < run.report().durationMs()) {
-        double perSecond = MS_PER_SECOND / each.periodMs();
-        moments.add(
-            new RequestSample(
-                from,
-                each.atMs() / MS_PER_SECOND,
-                each.acknowledged() * perSecond,
-                each.refused() * perSecond,
-                each.inVain() * perSecond));
-      }
+  private static List<ServiceBar> periods(ComparedRun run) {
+    List<ServiceSecond> offered = run.offered();
+    if (offered != null) {
+      return offered.stream().map(ComparisonResults::period).toList();
     }
-    return moments;
+    // Requests do not matter while the replicas catch up after the load.
+    return run.service().stream()
+        .filter(each -> each.atMs() - each.periodMs() < run.report().durationMs())
+        .map(ComparisonResults::periodByEndTime)
+        .toList();
+  }
+
+  private static ServiceBar period(ServiceSecond second) {
+    long from = second.fromMs() * MICROS_PER_MS;
+    return new ServiceBar(
+        from, from + SECOND_MICROS, second.counts(), second.late(), second.retries());
+  }
+
+  /** Older reports say only how many requests ended in a period. */
+  private static ServiceBar periodByEndTime(ServiceMoment moment) {
+    long ended = moment.acknowledged() + moment.refused() + moment.inVain();
+    return new ServiceBar(
+        (moment.atMs() - moment.periodMs()) * MICROS_PER_MS,
+        moment.atMs() * MICROS_PER_MS,
+        new RequestCounts(ended, moment.acknowledged(), 0, moment.refused(), 0, moment.inVain(), 0),
+        0,
+        0);
   }
 
   /** A step that was never carried out has no mark. */
-  private static List<Mark> marks(ComparedRun run) {
+  private static List<ServiceMark> marks(ComparedRun run) {
     Map<Integer, Long> times = run.stepTimesMs();
-    List<Mark> marks = new ArrayList<>();
+    List<ServiceMark> marks = new ArrayList<>();
     for (StepReport step : run.report().steps()) {
       Long atMs = times == null ? Long.valueOf(step.atMs()) : times.get(step.step());
       if (atMs != null) {
-        marks.add(new Mark(atMs / MS_PER_SECOND, step.word(), times == null));
+        Text label = Text.of(ComparisonMsg.CHART_STEP, step.word(), atMs / MS_PER_SECOND);
+        marks.add(new ServiceMark(atMs * MICROS_PER_MS, ServiceMark.Kind.COMMAND, label));
       }
     }
     return marks;
@@ -142,7 +149,7 @@ public record ComparisonResults(
 
   /** Whether any mark has only its planned time. */
   public boolean hasPlannedMarks() {
-    return columns.stream().flatMap(column -> column.steps().stream()).anyMatch(Mark::planned);
+    return columns.stream().anyMatch(Column::hasPlannedMarks);
   }
 
   /** The length of the longest run in seconds; at least one, for the axis. */
@@ -150,15 +157,8 @@ public record ComparisonResults(
     return columns.stream().mapToDouble(Column::seconds).reduce(1, Math::max);
   }
 
-  /** The highest rate in any run; at least one, for the axis. */
-  public double maxRate() {
-    double most = 1;
-    for (Column column : columns) {
-      for (RequestSample moment : column.moments()) {
-        most = Math.max(most, Math.max(moment.acknowledged(), moment.refused()));
-        most = Math.max(most, moment.inVain());
-      }
-    }
-    return most;
+  /** The end of the axis of rates that all charts share. */
+  public double scale() {
+    return columns.stream().mapToDouble(column -> column.clients().scale()).reduce(1, Math::max);
   }
 }

@@ -30,12 +30,27 @@ public final class AccountFormatter {
     return said;
   }
 
+  /** The same for a part of a run, whose latencies also say how many answers came late. */
+  public static List<Text> sentences(Requests requests) {
+    return withLate(sentences(AccountSummary.of(requests)), requests);
+  }
+
   /** The outcomes of a run that may still go on. */
   public static List<Text> outcomesSoFar(ConsoleState state) {
     Requests total = state.client().account().total();
     return total.counts().ended() == 0
         ? List.of(Text.of(ClientsMsg.EMPTY))
-        : outcomes(AccountSummary.of(total));
+        : withLate(outcomes(AccountSummary.of(total)), total);
+  }
+
+  /** The served share includes late answers, so they follow it at once. */
+  private static List<Text> withLate(List<Text> sentences, Requests requests) {
+    List<Text> said = new ArrayList<>(sentences);
+    long late = requests.late();
+    if (late > 0) {
+      said.add(1, Text.of(AccountMsg.LATE, late, Requests.LATE_MS));
+    }
+    return said;
   }
 
   /** What became of the requests that have ended. The share that was served comes first. */

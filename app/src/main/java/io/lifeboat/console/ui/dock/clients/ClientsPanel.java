@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.dock.clients;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.clients.ServiceFigures;
+import io.lifeboat.console.application.state.clients.ServiceHistory;
 import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.ui.kit.control.Boxes;
@@ -44,7 +45,7 @@ public final class ClientsPanel extends HBox {
   public ClientsPanel(I18n i18n, Appearance appearance) {
     this.i18n = i18n;
     setId("clients");
-    chart = new ClientsChart("clients-chart", SPAN_MICROS, i18n, appearance);
+    chart = new ClientsChart("clients-chart", i18n, appearance);
     VBox figures = Boxes.column("clients-figures", served, latency, missed);
     Tooltip.install(missed, totals);
     missed.accessibleHelpProperty().bind(totals.textProperty());
@@ -74,7 +75,7 @@ public final class ClientsPanel extends HBox {
       shown = state;
       shownNanos = nowNanos;
       showFigures();
-      chart.show(state);
+      chart.showRecent(ServiceHistory.recent(state, SPAN_MICROS));
     }
   }
 

@@ -21,6 +21,7 @@ import javafx.scene.paint.Color;
  * @param leader the leader and its term
  * @param risk at risk, for lines and marks
  * @param riskText at risk, for text
+ * @param riskFill at risk, for areas
  * @param node a follower, and earlier terms
  */
 public record Palette(
@@ -35,6 +36,7 @@ public record Palette(
     Color leader,
     Color risk,
     Color riskText,
+    Color riskFill,
     Color node) {
 
   private static final Pattern TOKEN = Pattern.compile("-lb-([a-z-]+): (#\\w{6});");
@@ -62,6 +64,7 @@ public record Palette(
         token.apply("leader"),
         token.apply("risk-line"),
         token.apply("risk-text"),
+        token.apply("risk"),
         token.apply("node"));
   }
 

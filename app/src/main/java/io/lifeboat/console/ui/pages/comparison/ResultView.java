@@ -4,12 +4,13 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonResults;
 import io.lifeboat.console.application.scenario.comparison.ComparisonResults.Column;
 import io.lifeboat.console.application.scenario.comparison.ComparisonSummary;
 import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.ui.dock.clients.ClientsChart;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -30,8 +31,10 @@ final class ResultView extends VBox {
   private final RingsView rings;
   private final VBox charts = Boxes.column("compare-charts");
   private final VBox obstacles = new VBox();
-  private final Label heading;
-  private final ServiceChartLegend key;
+
+  /** Charts listen to the theme and the language for good, so later results reuse them. */
+  private final List<ClientsChart> pool = new ArrayList<>();
+
   private @Nullable ComparisonResults shown;
 
   ResultView(I18n i18n, Appearance appearance) {
@@ -48,9 +51,8 @@ final class ResultView extends VBox {
     wide.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
     wide.getStyleClass().add("compare-wide");
     wide.setFocusTraversable(true);
-    heading = Labels.bound(i18n.bind(ComparisonMsg.CHARTS), "column-head");
-    key = new ServiceChartLegend(i18n, appearance);
-    VBox right = Boxes.column("compare-charts", heading, key, charts);
+    Label heading = Labels.bound(i18n.bind(ComparisonMsg.CHARTS), "column-head");
+    VBox right = Boxes.column("compare-charts", heading, charts);
     Label legend = Labels.bound(i18n.bind(ComparisonMsg.LEGEND), "muted");
     obstacles.setId("compare-obstacles");
     getChildren()
@@ -62,7 +64,6 @@ final class ResultView extends VBox {
             new SideBySidePane(wide, right, LEAST_CHARTS),
             planned,
             legend);
-    appearance.themeProperty().addListener((o, was, is) -> paint());
     appearance.textScaleProperty().addListener((o, was, is) -> render());
     i18n.languageProperty().addListener((o, was, is) -> render());
   }
@@ -91,19 +92,24 @@ final class ResultView extends VBox {
     table.show(results);
     rings.show(results);
     obstacles.getChildren().setAll(results.columns().stream().flatMap(this::errorLabel).toList());
-    ServiceChartScale scale = ServiceChartScale.of(results);
-    List<Column> columns = results.columns();
-    charts
-        .getChildren()
-        .setAll(
-            IntStream.range(0, columns.size())
-                .mapToObj(i -> chart(columns.get(i), scale, i == columns.size() - 1))
-                .toList());
-    key.paint();
+    showCharts(results);
   }
 
-  private ServiceChart chart(Column column, ServiceChartScale scale, boolean last) {
-    return new ServiceChart(column, scale, last, i18n, appearance);
+  private void showCharts(ComparisonResults results) {
+    List<Column> columns = results.columns();
+    while (pool.size() < columns.size()) {
+      ClientsChart chart = new ClientsChart("compare-chart", i18n, appearance);
+      chart.getStyleClass().add("compare-chart");
+      chart.setFocusTraversable(true);
+      pool.add(chart);
+    }
+    double scale = results.scale();
+    for (int i = 0; i < columns.size(); i++) {
+      Column column = columns.get(i);
+      pool.get(i).setId("compare-chart-" + column.name());
+      pool.get(i).showRun(column.name(), column.clients(), scale);
+    }
+    charts.getChildren().setAll(pool.subList(0, columns.size()));
   }
 
   private Stream<Label> errorLabel(Column column) {
@@ -114,17 +120,5 @@ final class ResultView extends VBox {
     Label label =
         Labels.of(i18n.text(ComparisonMsg.OBSTACLE, column.name(), obstacle), "disagreement");
     return Stream.of(label);
-  }
-
-  private void paint() {
-    key.paint();
-    charts
-        .getChildren()
-        .forEach(
-            each -> {
-              if (each instanceof ServiceChart chart) {
-                chart.paint();
-              }
-            });
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.pages.drills;
 
 import static io.lifeboat.console.ui.kit.theme.Pixels.snap;
 
+import io.lifeboat.console.application.state.clients.ServiceHistory;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
+import javafx.geometry.Orientation;
 import javafx.geometry.VPos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.canvas.Canvas;
@@ -37,13 +39,14 @@ final class DebriefCanvas extends Pane {
   private static final double LABELS = 120;
   private static final double EDGE = 14;
   private static final double ROW = 22;
-  private static final double CLIENTS = 108;
+  private static final double CLIENTS = 120;
   private static final double CLIENTS_ALONE = 152;
-  private static final double SCALE_LABELS = 60;
+  private static final double SCALE_LABELS = 64;
   private static final double AXIS = 22;
   private static final double GAP = 12;
   private static final double NEAR = 7;
   private static final double PX = 13;
+  private static final int WORD_ROWS = 8;
   private static final int MAX_TICKS = 8;
   private static final long SECOND = 1_000_000;
   private static final long[] STEPS = {1, 2, 5, 10, 20, 30, 60, 120, 300, 600};
@@ -106,6 +109,23 @@ final class DebriefCanvas extends Pane {
     paint();
   }
 
+  /** The words of the marks wrap, so the height depends on the width. */
+  @Override
+  public Orientation getContentBias() {
+    return Orientation.HORIZONTAL;
+  }
+
+  @Override
+  protected double computePrefHeight(double width) {
+    Debrief debrief = shown;
+    return debrief == null ? 0 : height(debrief, plot(debrief, width < 0 ? getWidth() : width));
+  }
+
+  @Override
+  protected double computeMinHeight(double width) {
+    return computePrefHeight(width);
+  }
+
   private double scale() {
     return appearance.textScale();
   }
@@ -114,11 +134,49 @@ final class DebriefCanvas extends Pane {
     return ROW * scale();
   }
 
-  private double clientsHeight() {
-    if (!hasLanes) {
-      return CLIENTS_ALONE * scale();
+  private double left() {
+    return (hasLanes ? LABELS : SCALE_LABELS) * scale();
+  }
+
+  private double xOnClock(Debrief debrief, double width, long elapsedMicros) {
+    long length = Math.max(1, debrief.elapsedMicros(debrief.toMicros()));
+    return left() + (width - EDGE - left()) * elapsedMicros / length;
+  }
+
+  /** Null if the lanes are shown and there were no requests. */
+  private @Nullable ServicePlot plot(Debrief debrief, double width) {
+    ServiceHistory clients = debrief.clients();
+    if (hasLanes && clients.bars().isEmpty()) {
+      return null;
     }
-    return shown == null || shown.clients().bars().isEmpty() ? 0 : CLIENTS * scale();
+    return new ServicePlot(
+        clients,
+        clients.scale(),
+        at -> xOnClock(debrief, width, debrief.elapsedMicros(at)),
+        WORD_ROWS,
+        i18n,
+        appearance.theme().palette(),
+        Fonts.of(PX * 0.86 * scale()));
+  }
+
+  /** Where the bars of the clients' chart stand. */
+  private double barsBottom() {
+    return (hasLanes ? CLIENTS : CLIENTS_ALONE) * scale() - GAP;
+  }
+
+  /** Without lanes, the time axis comes between the bars and the words. */
+  private double wordsTop() {
+    return barsBottom() + ServicePlot.FOOT + (hasLanes ? 2 : AXIS * scale());
+  }
+
+  private double clientsHeight(@Nullable ServicePlot clients) {
+    return clients == null ? 0 : wordsTop() + clients.wordsHeight() + GAP / 2;
+  }
+
+  private double height(Debrief debrief, @Nullable ServicePlot clients) {
+    int rows = SEEN.size() + malfunctionRowCount(debrief) + 2;
+    double lanes = rows * rowHeight() + GAP + 2 * rowHeight() * 0.8 + AXIS * scale();
+    return Math.ceil(clientsHeight(clients) + (hasLanes ? lanes : 0));
   }
 
   /** Overlapping malfunctions are drawn below each other. */
@@ -128,15 +186,14 @@ final class DebriefCanvas extends Pane {
   }
 
   private void paint() {
+    requestLayout();
     Debrief debrief = shown;
     if (debrief == null || getWidth() <= LABELS + EDGE) {
       return;
     }
-    int rows = SEEN.size() + malfunctionRowCount(debrief) + 2;
-    double lanes = hasLanes ? rows * rowHeight() + GAP + 2 * rowHeight() * 0.8 : -GAP;
-    double height = clientsHeight() + lanes + AXIS * scale();
-    setMinHeight(height);
-    setPrefHeight(height);
+    ServicePlot clients = plot(debrief, getWidth());
+    plot = clients;
+    double height = height(debrief, clients);
     canvas.setWidth(getWidth());
     canvas.setHeight(height);
     spots.clear();
@@ -147,17 +204,19 @@ final class DebriefCanvas extends Pane {
     g.setFont(Fonts.of(PX * 0.86 * scale()));
     g.setTextBaseline(VPos.CENTER);
     PaintPass painting = new PaintPass(g, palette, debrief);
-    plot = clientsHeight() > 0 ? painting.drawClients() : null;
+    if (clients != null) {
+      painting.drawClients(clients);
+    }
     if (hasLanes) {
       paintLanes(painting);
     } else {
-      painting.drawAxis(clientsHeight() - GAP);
+      painting.drawAxis(barsBottom() + ServicePlot.FOOT);
     }
     setAccessibleText(describe(debrief));
   }
 
   private void paintLanes(PaintPass painting) {
-    double y = painting.drawHeading(clientsHeight(), DrillMsg.BAND_SEEN);
+    double y = painting.drawHeading(clientsHeight(plot), DrillMsg.BAND_SEEN);
     for (Seen kind : Seen.values()) {
       y = SEEN.containsKey(kind) ? painting.drawMarks(y, kind) : y;
     }
@@ -171,6 +230,9 @@ final class DebriefCanvas extends Pane {
 
   private String describe(Debrief debrief) {
     StringJoiner all = new StringJoiner(" ");
+    if (plot != null) {
+      all.add(plot.describeAll() + "\n");
+    }
     for (Span span : debrief.truth()) {
       if (span.lane() == Lane.BROKEN) {
         all.add(formatTime(debrief, span.fromMicros()) + " " + i18n.text(span.words()) + ".");
@@ -191,8 +253,8 @@ final class DebriefCanvas extends Pane {
     spots.stream()
         .filter(spot -> x >= spot.x0 && x <= spot.x1 && y >= spot.y0 && y <= spot.y1)
         .forEach(spot -> words.add(spot.words));
-    if (plot != null && y < clientsHeight()) {
-      plot.describeAt(x).lines().forEach(words::add);
+    if (plot != null && y < clientsHeight(plot)) {
+      plot.describeAt(x, y).lines().forEach(words::add);
     }
     if (words.length() == 0) {
       card.hide();
@@ -205,7 +267,7 @@ final class DebriefCanvas extends Pane {
     private final GraphicsContext g;
     private final Palette palette;
     private final Debrief debrief;
-    private final double left = (hasLanes ? LABELS : SCALE_LABELS) * scale();
+    private final double left = left();
     private final double right = getWidth() - EDGE;
 
     PaintPass(GraphicsContext g, Palette palette, Debrief debrief) {
@@ -215,20 +277,14 @@ final class DebriefCanvas extends Pane {
     }
 
     private double x(long micros) {
-      return xOnClock(debrief.elapsedMicros(micros));
+      return xOnClock(debrief, getWidth(), debrief.elapsedMicros(micros));
     }
 
-    private double xOnClock(long elapsedMicros) {
-      return left
-          + (right - left) * elapsedMicros / Math.max(1, debrief.elapsedMicros(debrief.toMicros()));
-    }
-
-    ServicePlot drawClients() {
-      ServicePlot clients = new ServicePlot(debrief.clients(), this::x, i18n, palette, g.getFont());
+    void drawClients(ServicePlot clients) {
       double top = drawHeading(0, DrillMsg.BAND_CLIENTS);
-      clients.draw(g, top, clientsHeight() - GAP);
+      clients.draw(g, top, barsBottom());
       clients.drawLegend(g, LABELS * scale(), right, top / 2);
-      return clients;
+      clients.drawWords(g, wordsTop());
     }
 
     /** A hold takes no time on the drill's clock, so it is a line. */
@@ -239,8 +295,8 @@ final class DebriefCanvas extends Pane {
       for (Mark hold : debrief.seen()) {
         if (hold.kind() == Seen.HOLD) {
           double x = x(hold.atMicros());
-          g.strokeLine(x, clientsHeight() + rowHeight() * 0.8, x, bottom);
-          g.fillText(i18n.text(DrillMsg.MARK_HOLD), x, clientsHeight() + rowHeight() * 0.4);
+          g.strokeLine(x, clientsHeight(plot) + rowHeight() * 0.8, x, bottom);
+          g.fillText(i18n.text(DrillMsg.MARK_HOLD), x, clientsHeight(plot) + rowHeight() * 0.4);
           spots.add(new HoverArea(x - NEAR, x + NEAR, 0, bottom, i18n.text(hold.words())));
         }
       }
@@ -366,10 +422,10 @@ final class DebriefCanvas extends Pane {
       g.setFill(palette.muted());
       g.setTextAlign(TextAlignment.CENTER);
       for (long at = 0; at <= seconds; at += step) {
-        double x = xOnClock(at * SECOND);
+        double x = xOnClock(debrief, getWidth(), at * SECOND);
         g.setStroke(palette.faint());
         g.setLineWidth(1);
-        g.strokeLine(snap(x), Math.min(y, clientsHeight() + rowHeight() * 0.8), snap(x), y + 4);
+        g.strokeLine(snap(x), Math.min(y, clientsHeight(plot) + rowHeight() * 0.8), snap(x), y + 4);
         g.fillText(ElapsedTimeFormatter.minutes(at * SECOND), x, y + 13 * scale());
       }
     }

@@ -19,6 +19,7 @@ import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.Incident;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -67,7 +68,27 @@ class DrillReportTest {
     DrillRun run = started().requests(new RequestCounts(10, 5, 0, 5, 0, 0, 0), Latencies.NONE);
 
     assertThat(html(finish(run)))
-        .containsSubsequence("What clients got", "height=\"30.0\"", "</b> Start n1", "Well done");
+        .containsSubsequence(
+            "What clients got",
+            "/ s</text>",
+            "layer-served",
+            "layer-refused",
+            "</b> Start n1",
+            "Well done")
+        .doesNotContain("served late");
+  }
+
+  @Test
+  void chartAndSentenceShowLateAnswers() throws IOException {
+    DrillRun run =
+        started()
+            .requests(new RequestCounts(10, 10, 0, 0, 0, 0, 0), new Latencies(Map.of(900L, 10L)));
+
+    assertThat(html(finish(run)))
+        .containsSubsequence(
+            "<rect class=\"layer-late\"",
+            "served late (over 250 ms)",
+            "Of these, 10 were served late");
   }
 
   @Test

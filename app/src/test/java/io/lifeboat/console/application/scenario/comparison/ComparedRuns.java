@@ -4,13 +4,16 @@ import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.Reaction;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.cluster.scenario.ServiceMoment;
+import io.lifeboat.cluster.scenario.ServiceSecond;
 import io.lifeboat.cluster.scenario.StepReport;
 import io.lifeboat.cluster.scenario.Variant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Runs as a test wants them: no cluster was started for them. */
 public final class ComparedRuns {
@@ -57,5 +60,21 @@ public final class ComparedRuns {
             new Reaction(176.4, null),
             null),
         moments);
+  }
+
+  /**
+   * The same run with due times: five seconds of timeouts and retries, then two of late answers.
+   */
+  public static ComparedRun withStorm(String scenario, long seed, Variant variant) {
+    List<ServiceSecond> seconds = new ArrayList<>();
+    for (int i = 0; i < 15; i++) {
+      boolean storm = i >= 2 && i < 7;
+      RequestCounts counts = new RequestCounts(200, storm ? 0 : 200, 0, 0, 0, storm ? 200 : 0, 0);
+      seconds.add(
+          new ServiceSecond(i * 1_000L, counts, i == 7 || i == 8 ? 200 : 0, storm ? 300 : 0));
+    }
+    ComparedRun run = run(scenario, seed, variant);
+    return new ComparedRun(
+        variant, run.report(), run.service(), null, 0L, Map.of(1, 2_000L, 2, 9_000L), seconds);
   }
 }

@@ -94,9 +94,8 @@ class ComparisonControllerTest {
         .containsEntry(ComparisonMetric.DETECTED, 176.4)
         .doesNotContainKeys(
             ComparisonMetric.RECOVERED, ComparisonMetric.P99, ComparisonMetric.WRONG);
-    assertThat(column.moments().getFirst())
-        .isEqualTo(new ComparisonResults.RequestSample(0, 0.25, 200, 0, 0));
-    assertThat(shown(comparisons).maxRate()).isEqualTo(200);
+    assertThat(column.clients().bars().getFirst().load()).isEqualTo(200);
+    assertThat(shown(comparisons).scale()).isEqualTo(300);
     assertThat(shown(comparisons).maxSeconds()).isEqualTo(15);
   }
 

@@ -11,13 +11,15 @@ import static io.lifeboat.console.application.text.ComparisonMsg.VERDICT_BROKEN;
 import static io.lifeboat.console.application.text.ComparisonMsg.VERDICT_HOLDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.ComparisonReader;
 import io.lifeboat.cluster.scenario.ComparisonReport;
 import io.lifeboat.cluster.scenario.Variant;
 import io.lifeboat.console.application.scenario.comparison.ComparisonResults.Column;
-import io.lifeboat.console.application.scenario.comparison.ComparisonResults.Mark;
+import io.lifeboat.console.application.state.clients.ServiceHistory;
+import io.lifeboat.console.application.state.clients.ServiceMark;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -26,9 +28,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ComparisonSummaryTest {
+  private static final ServiceHistory EMPTY =
+      ServiceHistory.ofPeriods(1, List.of(), List.of(), true);
+
   private static Column column(
       String name, ComparisonMsg verdict, Map<ComparisonMetric, Number> figures) {
-    return new Column(name, figures, verdict, null, 15, List.of(), List.of());
+    return new Column(name, figures, verdict, null, 15, EMPTY, false);
   }
 
   private static String summary(Column... columns) {
@@ -78,8 +83,7 @@ class ComparisonSummaryTest {
   @Test
   void runThatDidNotTakePlaceIsNotCompared() {
     Column failed =
-        new Column(
-            "etcd", Map.of(UNAVAILABLE, 0), VERDICT_HOLDS, "No etcd.", 0, List.of(), List.of());
+        new Column("etcd", Map.of(UNAVAILABLE, 0), VERDICT_HOLDS, "No etcd.", 0, EMPTY, false);
 
     assertThat(summary(column("low", VERDICT_HOLDS, Map.of(UNAVAILABLE, 9_000)), failed)).isEmpty();
   }
@@ -93,8 +97,31 @@ class ComparisonSummaryTest {
 
     List<Column> columns = ComparisonResults.of(ComparisonReader.parse(json)).columns();
 
-    assertThat(columns.get(0).steps()).containsExactly(new Mark(2.75, "kill", false));
-    assertThat(columns.get(1).steps())
-        .containsExactly(new Mark(2, "kill", true), new Mark(9, "start", true));
+    assertThat(columns.get(0).clients().marks())
+        .extracting(ServiceMark::atMicros)
+        .containsExactly(2_750_000L);
+    assertThat(columns.get(1).clients().marks())
+        .extracting(mark -> Messages.strict(Language.ENGLISH).format(mark.label()))
+        .containsExactly("kill at 2 s", "start at 9 s");
+    assertThat(columns).extracting(Column::hasPlannedMarks).containsExactly(false, true);
+  }
+
+  @Test
+  void chartsShareScaleAndOnlyNewerReportsSayWhatCameLate() throws Exception {
+    Variant low = Variant.of(ToleranceLevel.LOW);
+    List<ComparedRun> runs =
+        List.of(ComparedRuns.withStorm("storm", 7, low), ComparedRuns.run("storm", 7, low));
+    String json = new ComparisonReport("storm", 7, null, runs).toJson();
+
+    ComparisonResults results = ComparisonResults.of(ComparisonReader.parse(json));
+
+    ServiceHistory newer = results.columns().get(0).clients();
+    ServiceHistory older = results.columns().get(1).clients();
+    assertThat(newer.hasLatencies()).isTrue();
+    assertThat(newer.total().late()).isEqualTo(400);
+    assertThat(older.hasLatencies()).isFalse();
+    assertThat(older.total().counts())
+        .isEqualTo(new RequestCounts(2_640, 1_600, 0, 800, 0, 240, 0));
+    assertThat(results.scale()).isEqualTo(newer.scale()).isGreaterThan(older.scale());
   }
 }

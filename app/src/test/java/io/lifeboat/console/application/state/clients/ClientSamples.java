@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.clients;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.Latencies;
@@ -26,6 +27,12 @@ public final class ClientSamples {
   }
 
   static Fact.GatewayFigures second(long dueMicros, RequestCounts counts, long latencyMs) {
+    return second(dueMicros, counts, latencyMs, 0);
+  }
+
+  /** The same with this latency, and this many retries of impatient clients. */
+  public static Fact.GatewayFigures second(
+      long dueMicros, RequestCounts counts, long latencyMs, long retries) {
     DueRequests due =
         new DueRequests(
             DueRequests.slotMsOf(dueMicros),
@@ -44,7 +51,7 @@ public final class ClientSamples {
         0,
         0,
         List.of(due),
-        null,
+        retries == 0 ? null : new AttemptFigures(retries, 0, 0),
         null);
   }
 

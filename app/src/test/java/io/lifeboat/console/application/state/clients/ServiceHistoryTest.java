@@ -51,8 +51,8 @@ class ServiceHistoryTest {
 
     Debrief debrief = Debrief.of(reducer, Objects.requireNonNull(reducer.progress()));
 
-    assertThat(debrief.clients().total().due()).isEqualTo(100L * seconds);
-    assertThat(debrief.clients().total().notSent()).isEqualTo(40L * seconds);
+    assertThat(debrief.clients().total().counts().due()).isEqualTo(100L * seconds);
+    assertThat(debrief.clients().total().counts().notSent()).isEqualTo(40L * seconds);
     assertThat(debrief.clients().bars()).hasSizeLessThanOrEqualTo(300);
     assertThat(ENGLISH.format(debrief.account().getFirst())).startsWith("25 % of the requests");
   }
@@ -123,7 +123,7 @@ class ServiceHistoryTest {
     facts.add(new Fact.MachinePaused(60_000)).pause(60_000).levels(1, 1, 1, 5);
 
     assertThat(ServiceHistory.recent(facts.state(), SPAN).bars())
-        .extracting(ServiceHistory.Bar::counts)
+        .extracting(ServiceBar::counts)
         .containsExactly(new RequestCounts(28, 25, 0, 3, 0, 0, 0));
   }
 
@@ -140,5 +140,49 @@ class ServiceHistoryTest {
     assertThat(ServiceMark.between(state, 0, state.nowMicros()))
         .extracting(mark -> Messages.of(Language.ENGLISH).format(mark.label()))
         .containsExactly("Kill n3", "Kill n1 and n2");
+  }
+
+  @Test
+  void lateAnswersAreALayerAndFollowServedShareInDebrief() {
+    DrillRun run = load(DrillRun.begun(), 3, SERVED);
+    long due = run.records().getLast().atMicros() + 500_000;
+    run.pause(999).tell(ClientSamples.second(due, SERVED, 600));
+    DrillReducer reducer = run.end(LogbookCommand.DrillEnd.GIVEN_UP).fold();
+
+    Debrief debrief = Debrief.of(reducer, Objects.requireNonNull(reducer.progress()));
+
+    assertThat(debrief.clients().bars().getFirst().layers()).containsExactly(ServiceLayer.SERVED);
+    assertThat(debrief.clients().bars().getLast().layers()).containsExactly(ServiceLayer.LATE);
+    assertThat(debrief.account())
+        .map(ENGLISH::format)
+        .startsWith(
+            "100 % of the requests were served: 400 of 400.",
+            "Of these, 100 were served late, after more than 250 ms.");
+  }
+
+  @Test
+  void retriesRaiseLoadAndScale() {
+    Facts facts = Facts.healthy(3);
+    for (int i = 0; i < 5; i++) {
+      long due = facts.state().nowMicros() + 500_000;
+      facts.pause(999).add(ClientSamples.second(due, SERVED, 9, 250));
+    }
+
+    ServiceHistory history = ServiceHistory.recent(facts.state(), SPAN);
+
+    assertThat(history.peak()).isBetween(345.0, 355.0);
+    assertThat(history.scale()).isEqualTo(400);
+  }
+
+  @Test
+  void olderFactsDoNotClaimThatAnswersCameInTime() {
+    Facts facts = Facts.healthy(3).pause(1_000).add(Degradations.figures(25, 0));
+
+    ServiceHistory history =
+        ServiceHistory.recent(facts.pause(2_000).levels(1, 1, 1, 5).state(), SPAN);
+
+    assertThat(history.total().layers())
+        .map(layer -> ENGLISH.format(layer.label(history.hasLatencies())))
+        .containsExactly("served (latency not recorded)");
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.clients.ServiceHistory;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -106,6 +107,17 @@ class RecordedVerdictsTest {
 
     assertThat(debrief.score().points()).as("by the tasks stored in it").isEqualTo(49);
     assertThat(debrief.clients().stalls()).hasSizeGreaterThan(20);
+    for (ServiceHistory.Stall stall : debrief.clients().stalls()) {
+      assertThat(debrief.clients().bars())
+          .as("a late answer in %s", stall)
+          .anyMatch(
+              bar ->
+                  bar.late() > 0
+                      && bar.toMicros() > stall.fromMicros()
+                      && bar.fromMicros() < stall.toMicros());
+    }
+    assertThat(ENGLISH.format(debrief.account().get(1)))
+        .startsWith("Of these, 1,176 were served late");
     assertThat(ENGLISH.format(debrief.account().getLast()))
         .isEqualTo("In all, clients waited 32.8 s without any answer.");
   }

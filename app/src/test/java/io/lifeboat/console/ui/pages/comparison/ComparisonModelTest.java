@@ -5,15 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.console.application.scenario.comparison.ComparedCluster;
 import io.lifeboat.console.application.scenario.comparison.ComparedRuns;
 import io.lifeboat.console.application.scenario.comparison.ComparisonController;
-import io.lifeboat.console.application.scenario.comparison.ComparisonResults;
-import io.lifeboat.console.application.scenario.comparison.ComparisonResults.Column;
-import io.lifeboat.console.application.scenario.comparison.ComparisonResults.RequestSample;
-import io.lifeboat.console.application.state.timeline.AxisScale;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.Text;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,35 +72,5 @@ class ComparisonModelTest {
     assertThat(model.canSave()).isTrue();
     assertThat(model.canCancel()).isFalse();
     assertThat(model.fileName()).isEqualTo("compare-leader-loss-7.json");
-  }
-
-  @Test
-  void burstDoesNotFlattenChart() {
-    List<RequestSample> moments =
-        List.of(
-            new RequestSample(0, 1, 200, 0, 0),
-            new RequestSample(1, 2, 210, 0, 0),
-            new RequestSample(2, 3, 0, 40, 0),
-            new RequestSample(3, 4, 2_600, 0, 0));
-    Column column =
-        new Column("low", Map.of(), ComparisonMsg.VERDICT_HOLDS, null, 4, moments, List.of());
-    assertThat(
-            ServiceChartScale.of(
-                    new ComparisonResults("steady", 7, null, List.of(column), List.of()))
-                .top())
-        .isEqualTo(500);
-  }
-
-  @Test
-  void allChartsShareScales() {
-    comparisons.run(model.order().orElseThrow());
-    ServiceChartScale scale = ServiceChartScale.of(Objects.requireNonNull(comparisons.view()));
-    assertThat(scale).isEqualTo(new ServiceChartScale(15, 200));
-    assertThat(scale.tickInterval()).isEqualTo(2);
-    assertThat(scale.x(7.5)).isEqualTo(0.5);
-    assertThat(scale.x(99)).isEqualTo(1);
-    assertThat(scale.y(50)).isEqualTo(0.25);
-    assertThat(AxisScale.roundUp(201)).isEqualTo(500);
-    assertThat(AxisScale.roundUp(1)).isEqualTo(1);
   }
 }

@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.training.drill.debrief;
 
-import io.lifeboat.cluster.account.AccountSummary;
 import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -176,7 +175,7 @@ public record Debrief(
     if (due.counts().ended() == 0) {
       return List.of();
     }
-    List<Text> sentences = new ArrayList<>(AccountFormatter.sentences(AccountSummary.of(due)));
+    List<Text> sentences = new ArrayList<>(AccountFormatter.sentences(due));
     long unserved = score.times().unservedMicros();
     if (unserved >= RecentService.OVERDUE_MICROS && !progress.drill().isAboutOverload()) {
       sentences.add(Text.of(DrillMsg.STALLED, unserved / 1e6));
@@ -216,11 +215,7 @@ public record Debrief(
                             ? ServiceMark.Kind.COMMAND
                             : ServiceMark.Kind.LOOK,
                         ScoreCalculator.name(each)));
-    return new ServiceHistory(
-        seen.fromMicros(),
-        to,
-        seen.bars(),
-        seen.stalls(),
+    return seen.withMarks(
         Stream.of(seen.marks().stream(), changes, requests)
             .flatMap(marks -> marks)
             .sorted(Comparator.comparing(ServiceMark::kind))

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.pages.degradation.traffic;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
+import io.lifeboat.console.application.state.clients.ServiceHistory;
 import io.lifeboat.console.ui.dock.clients.ClientsChart;
 import io.lifeboat.console.ui.kit.control.Card;
 import io.lifeboat.console.ui.kit.control.Labels;
@@ -29,7 +30,7 @@ public final class TrafficPicture extends VBox {
     getStyleClass().add("traffic-view");
     flow = new FlowPicture(i18n, appearance);
     critical = new CriticalFigures(i18n);
-    chart = new ClientsChart("last-minute", MINUTE_MICROS, i18n, appearance);
+    chart = new ClientsChart("last-minute", i18n, appearance);
     note.setId("flow-note");
     Card above = new Card(flow, note);
     setVgrow(flow, Priority.ALWAYS);
@@ -62,7 +63,7 @@ public final class TrafficPicture extends VBox {
       flow.show(model);
       note.setText(i18n.text(model.note()));
       critical.show(model);
-      chart.show(state);
+      chart.showRecent(ServiceHistory.recent(state, MINUTE_MICROS));
     }
   }
 }
