@@ -101,7 +101,7 @@ class ClientsTabTest extends GuiTest {
     }
     load(6, ClientSamples.SERVED);
     await("the storm", () -> chartText().matches("(?s).*21,[56]\\d\\d retries.*"));
-    assertThat(chartText()).contains("Kill n3").containsPattern("\\d Start n2");
+    assertThat(chartText()).contains("1 Kill n3").containsPattern("\\d Start n2");
     assertNothingIsCut("clients-storm");
     language(Language.CHINESE);
     theme(Theme.DARK);

@@ -15,6 +15,7 @@ import io.lifeboat.console.ui.dock.clients.ServicePlot;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Fonts;
 import io.lifeboat.console.ui.kit.theme.Theme;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import javafx.scene.canvas.Canvas;
@@ -108,6 +109,15 @@ class ServicePlotTest extends GuiTest {
     assertThat(named).hasSize(40);
     assertThat(named.getFirst()).matches("\\D.*at 21");
     assertThat(named.getLast()).matches("[4-9] .*at 60");
+  }
+
+  @Test
+  void burstOfCommandsLeavesEarlierMarkItsNumber() throws Exception {
+    List<ServiceMark> marks = new ArrayList<>(marks(8));
+    marks.add(new ServiceMark(SECOND, ServiceMark.Kind.ALARM, Text.of(ClientsMsg.MARK_ALARM)));
+
+    assertThat(onFx(() -> plot(marks, Language.ENGLISH, Theme.LIGHT).describeAt(70, 50)).lines())
+        .contains("1 Alarm");
   }
 
   @Test

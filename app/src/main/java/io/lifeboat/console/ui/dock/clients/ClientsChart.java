@@ -119,7 +119,7 @@ public final class ClientsChart extends Region {
     ServiceHistory history = shown.history;
     long span = history.toMicros() - history.fromMicros();
     Palette palette = appearance.theme().palette();
-    int wordRows = height > 11 * row ? 2 : 1;
+    int wordRows = shown.run != null || height > 11 * row ? 2 : 1;
     ServicePlot next =
         new ServicePlot(
             history,

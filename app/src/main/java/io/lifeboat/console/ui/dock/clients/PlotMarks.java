@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.geometry.VPos;
 import javafx.scene.canvas.GraphicsContext;
@@ -65,23 +66,51 @@ final class PlotMarks {
   }
 
   private List<NumberedMark> choose(int maxRows) {
+    // A number far from its line seems to name another time. A chart with room for many words is
+    // read at leisure, so there the numbers may queue up.
+    double maxShift = 1.5 * maxRows * distance();
     List<ServiceMark> chosen = new ArrayList<>();
     List<NumberedMark> fitting = List.of();
-    double distance = diameter() + 2;
-    for (ServiceMark mark : all) {
-      // A policy turns several switches at once, and mostly in answer to another mark.
-      if (mark.kind() == ServiceMark.Kind.POLICY
-          && chosen.stream().anyMatch(other -> Math.abs(x(other) - x(mark)) < distance)) {
-        continue;
-      }
+    for (ServiceMark mark : candidates()) {
       chosen.add(mark);
-      List<NumberedMark> next = NumberedMark.of(chosen, axis, right - diameter() / 2, distance);
-      if (rows(next) > maxRows || chosen.size() * distance > right - left) {
+      List<NumberedMark> next = NumberedMark.of(chosen, axis, right - diameter() / 2, distance());
+      if (next.stream().anyMatch(each -> Math.abs(each.numberX() - each.x()) > maxShift)) {
+        chosen.removeLast();
+      } else if (rows(next) > maxRows || chosen.size() * distance() > right - left) {
         break;
+      } else {
+        fitting = next;
       }
-      fitting = next;
     }
     return fitting;
+  }
+
+  /**
+   * Marks that stand alone come first, so that a burst of commands does not take the words from
+   * earlier trouble. A policy turns several switches at once, mostly in answer to another mark, so
+   * its marks come last and only if they stand alone.
+   */
+  private List<ServiceMark> candidates() {
+    List<ServiceMark> alone = new ArrayList<>();
+    List<ServiceMark> crowded = new ArrayList<>();
+    for (ServiceMark mark : all) {
+      if (alone.stream().allMatch(other -> Math.abs(x(other) - x(mark)) >= distance())) {
+        alone.add(mark);
+      } else if (!isByPolicy(mark)) {
+        crowded.add(mark);
+      }
+    }
+    return Stream.concat(alone.stream(), crowded.stream())
+        .sorted(Comparator.comparing(PlotMarks::isByPolicy))
+        .toList();
+  }
+
+  private static boolean isByPolicy(ServiceMark mark) {
+    return mark.kind() == ServiceMark.Kind.POLICY;
+  }
+
+  private double distance() {
+    return diameter() + 2;
   }
 
   private double x(ServiceMark mark) {

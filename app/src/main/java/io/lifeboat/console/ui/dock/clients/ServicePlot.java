@@ -28,7 +28,7 @@ public final class ServicePlot {
   private static final double STALL_HEIGHT = 3;
 
   /** The room that the axis and the line of the stalls take below the bars. */
-  public static final double FOOT = STALL_HEIGHT + 2;
+  public static final double FOOT = STALL_HEIGHT + 3;
 
   /** A longer card would not fit on a small screen. */
   private static final int MAX_CARD_MARKS = 24;
@@ -143,7 +143,7 @@ public final class ServicePlot {
     }
   }
 
-  /** Retries are hollow below a line, because they are load without an outcome. */
+  /** Retries are pale below a line, because they are load without an outcome. */
   private void fill(
       GraphicsContext g, ServiceLayer layer, double x, double y, double width, double height) {
     g.setFill(paint(layer));
