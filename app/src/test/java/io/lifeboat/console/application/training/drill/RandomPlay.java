@@ -42,8 +42,11 @@ import tools.jackson.databind.node.ObjectNode;
  * @param verdicts the oracle's, on service, data, margin and protections
  */
 record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> notes) {
+  /** The oracle judges repairs. Planned changes have {@code PlannedChangesPlayedTest}. */
   private static final List<String> DRILLS =
-      Stream.concat(BuiltInDrills.ALL.stream(), BuiltInIncidents.NAMES.stream()).toList();
+      Stream.of(BuiltInDrills.NAMES, BuiltInDrills.WITH_ETCD, BuiltInIncidents.NAMES)
+          .flatMap(List::stream)
+          .toList();
 
   /** Is never due. It keeps the drill from ending in the middle of a mistake. */
   private static final String LAST_TASK =

@@ -35,6 +35,9 @@ class EveryDrillRehearsedTest {
     return Stream.of(
             BuiltInIncidents.all().stream().map(Incident::drill),
             BuiltInDrills.NAMES.reversed().stream().map(BuiltInDrills::load),
+            BuiltInDrills.PLANNED_CHANGES.stream()
+                .map(BuiltInDrills::load)
+                .filter(drill -> !drill.needsTerminal()),
             Stream.of(BlindDrill.drill()))
         .flatMap(each -> each)
         .toList();

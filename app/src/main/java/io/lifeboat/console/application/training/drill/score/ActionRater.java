@@ -74,7 +74,7 @@ final class ActionRater {
       return Rating.NEEDED;
     }
     boolean isAllowed =
-        drill.goals() == null && !drill.isPlannedChange()
+        (drill.goals() == null && !drill.isPlannedChange())
             ? isUsualRepair(command, progress, state)
             : !isDisruptive(command, progress, state);
     return isAllowed || isExpected(command, progress) || undoesOwnAction(command, progress)
