@@ -71,7 +71,12 @@ public final class DrillRun {
   }
 
   public static DrillRun begunOnEtcd(String text) {
+    return begunOnEtcdAfter(List.of(), text);
+  }
+
+  public static DrillRun begunOnEtcdAfter(List<Fact> start, String text) {
     DrillRun run = new DrillRun(Facts.healthyEtcd(3));
+    start.forEach(run::tell);
     return run.pause(2_000).script(new BeginDrill("drill", 7, text));
   }
 

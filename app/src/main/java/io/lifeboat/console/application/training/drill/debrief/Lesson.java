@@ -114,7 +114,12 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
               ? Text.of(ResultMsg.ADVICE_DIAGNOSIS_NONE, reason)
               : Text.of(ResultMsg.ADVICE_DIAGNOSIS, reason, broken);
       case UNNECESSARY_ACTIONS -> Text.of(ResultMsg.ADVICE_UNNECESSARY, reason);
-      case QUORUM_ENDANGERED -> Text.of(ResultMsg.ADVICE_QUORUM, reason);
+      case QUORUM_ENDANGERED ->
+          Text.of(
+              debrief.drill().isPlannedChange()
+                  ? ResultMsg.ADVICE_RESERVE
+                  : ResultMsg.ADVICE_QUORUM,
+              reason);
       case SAFETY_LEVER -> Text.of(ResultMsg.ADVICE_HEAL_ALL, reason);
       case TASK, DATA_AT_RISK, FLOOR -> titled;
     };

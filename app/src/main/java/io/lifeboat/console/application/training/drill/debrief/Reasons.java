@@ -54,6 +54,7 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
         decision,
         isPlanned && evidence.isEmpty() ? List.of(Text.of(EvidenceMsg.NO_WEAKNESS)) : evidence,
         progress.malfunctions().stream()
+            .filter(each -> !isPlanned || ChangeCheck.isWeakness(each, progress))
             .flatMap(each -> progress.evidence().outputs().transcriptOf(each).stream())
             .toList());
   }

@@ -43,13 +43,25 @@ public record ObservedStore(
     @Nullable Long restartedMicros,
     List<Change> changes) {
   private static final int MAX_CHANGES = 100;
+
+  /** The last digit of a size in the debrief. */
+  private static final long SHOWN_BYTES = 10_000;
+
   private static final KeysByName<HistoryOrigin> ORIGINS =
       KeysByName.of(HistoryOrigin.class, DrillMsg.class, "observed-from-*");
 
   public record Change(long atMicros, Text words) {}
 
   static ObservedStore of(ConsoleState start) {
-    return new ObservedStore(idsOf(start), Map.of(), false, Map.of(), Map.of(), null, List.of());
+    // A size is reported only when it changes.
+    Map<NodeId, Fact.StoreMeasured> sizes = new HashMap<>();
+    start
+        .quota()
+        .databases()
+        .forEach(
+            (node, use) ->
+                sizes.put(node, new Fact.StoreMeasured(node, use.bytes(), use.quotaBytes(), 0)));
+    return new ObservedStore(idsOf(start), Map.of(), false, sizes, Map.of(), null, List.of());
   }
 
   ObservedStore next(Transition transition) {
@@ -225,7 +237,7 @@ public record ObservedStore(
         && sizes.values().stream().allMatch(each -> each.compacted() < now.compacted())) {
       lines.add(Text.of(DrillMsg.OBSERVED_COMPACTED, String.valueOf(now.compacted())));
     }
-    if (before != null && now.bytes() < before.bytes()) {
+    if (before != null && now.bytes() <= before.bytes() - SHOWN_BYTES) {
       lines.add(
           Text.of(DrillMsg.OBSERVED_SHRUNK, now.node(), before.bytes() / 1e6, now.bytes() / 1e6));
     }

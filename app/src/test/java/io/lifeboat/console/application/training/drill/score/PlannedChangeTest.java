@@ -260,6 +260,24 @@ class PlannedChangeTest {
   }
 
   @Test
+  void sizeThatWasReportedBeforeTheDrillIsTheBaseline() {
+    List<Fact> sizes =
+        IntStream.rangeClosed(1, 3).<Fact>mapToObj(node -> size(node, 21_000_000)).toList();
+    DrillRun run =
+        DrillRun.begunOnEtcdAfter(sizes, BuiltInDrills.load("etcd-defragment").text())
+            .cue("change")
+            .calm(1)
+            .tell(size(2, 1_700_000));
+
+    assertThat(ChangeConditions.hasShrunk(NodeId.of(2), run.course())).isTrue();
+    assertThat(ChangeConditions.hasShrunk(NodeId.of(3), run.course())).isFalse();
+  }
+
+  private static Fact size(int node, long bytes) {
+    return new Fact.StoreMeasured(NodeId.of(node), bytes, 2L << 30, 0);
+  }
+
+  @Test
   void refusedWritesCountAsTimeWithoutService() {
     DrillRun run = opened("etcd-patch").tell(new Fact.SpaceAlarm(true, 18_000_000)).calm(6);
 
