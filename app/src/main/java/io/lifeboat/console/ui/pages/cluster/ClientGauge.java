@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.pages.cluster;
 
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.RequestRates;
@@ -13,7 +14,9 @@ import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
+import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
@@ -93,16 +96,32 @@ final class ClientGauge {
   }
 
   /**
-   * Puts the gauge below the client, and the chips into the corner below this height.
+   * Puts the gauge below the client and the chips into the corner, or as near as there is room.
    *
-   * @return the places of those that are shown
+   * @param lag how far the client still is from this place
+   * @param top the chips stay below this height
    */
-  List<Bounds> place(Bounds client, double top) {
+  void place(LabelPlacer placer, Bounds client, Point2D lag, double top) {
     gauge.autosize();
-    gauge.relocate(
-        Math.rint(client.getCenterX() - gauge.getWidth() / 2), Math.rint(client.getMaxY() + 2));
+    if (gauge.isVisible()) {
+      double left = Math.rint(client.getCenterX() - gauge.getWidth() / 2);
+      Bounds below = boundsAt(gauge, left, Math.rint(client.getMaxY() + 2));
+      Bounds place =
+          placer
+              .reserveNear(below, NodeId.CLIENT)
+              .or(() -> placer.reserveNear(below))
+              .orElse(below);
+      gauge.relocate(place.getMinX() + lag.getX(), place.getMinY() + lag.getY());
+    }
     chips.autosize();
-    chips.relocate(12, top);
-    return nodes().stream().filter(Node::isVisible).map(Node::getBoundsInParent).toList();
+    if (!chips.getChildren().isEmpty()) {
+      Bounds corner = boundsAt(chips, 12, top);
+      Bounds place = placer.reserveNear(corner).orElse(corner);
+      chips.relocate(place.getMinX(), place.getMinY());
+    }
+  }
+
+  private static Bounds boundsAt(VBox part, double left, double top) {
+    return new BoundingBox(left, top, part.getWidth(), part.getHeight());
   }
 }

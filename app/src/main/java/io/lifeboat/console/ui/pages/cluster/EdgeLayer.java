@@ -3,8 +3,11 @@ package io.lifeboat.console.ui.pages.cluster;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.ui.dock.links.LinkMark;
 import io.lifeboat.console.ui.pages.cluster.RingViewModel.Edge;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import javafx.geometry.BoundingBox;
+import javafx.geometry.Bounds;
 import javafx.geometry.VPos;
 import javafx.scene.CacheHint;
 import javafx.scene.Group;
@@ -30,6 +33,7 @@ final class EdgeLayer extends Group {
   private static final double NEAR = 0.34;
 
   private static final double CROSS = 6;
+  private static final double BADGE_HEIGHT = 17;
 
   EdgeLayer() {
     setManaged(false);
@@ -51,6 +55,36 @@ final class EdgeLayer extends Group {
         drawMarks(edge, layout);
       }
     }
+  }
+
+  /** The places of the letters and crosses, which labels must not cover. */
+  static List<Bounds> markBounds(List<Edge> edges, RingLayout layout) {
+    List<Bounds> all = new ArrayList<>();
+    for (Edge edge : edges) {
+      if (edge.isDrawn() && layout.hasPosition(edge.a()) && layout.hasPosition(edge.b())) {
+        double at = edge.forth().equals(edge.back()) ? MIDDLE : NEAR;
+        if (!edge.forth().isEmpty()) {
+          all.add(markBounds(edge, layout, at, edge.forth()));
+        }
+        if (!edge.back().isEmpty()) {
+          all.add(markBounds(edge, layout, 1 - at, edge.back()));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static Bounds markBounds(Edge edge, RingLayout layout, double at, Set<LinkMark> marks) {
+    double width = badgeWidth(LinkMark.letters(marks));
+    return new BoundingBox(
+        layout.pointX(edge.a(), edge.b(), at) - width / 2,
+        layout.pointY(edge.a(), edge.b(), at) - BADGE_HEIGHT / 2,
+        width,
+        BADGE_HEIGHT);
+  }
+
+  private static double badgeWidth(String letters) {
+    return 8 + 8.5 * letters.length();
   }
 
   private void drawLines(Edge edge, RingLayout layout) {
@@ -157,8 +191,8 @@ final class EdgeLayer extends Group {
     text.getStyleClass().add("link-letter");
     text.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER);
     text.setTextOrigin(VPos.CENTER);
-    double width = 8 + 8.5 * letters.length();
-    double height = 17;
+    double width = badgeWidth(letters);
+    double height = BADGE_HEIGHT;
     Rectangle box = new Rectangle(x - width / 2, y - height / 2, width, height);
     box.setArcWidth(6);
     box.setArcHeight(6);

@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
+import javafx.geometry.Dimension2D;
+import javafx.geometry.Point2D;
 import javafx.scene.Group;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -36,7 +38,8 @@ final class ElectionLayer extends Group {
 
   private final I18n i18n;
   private Scene shown = Scene.NOTHING;
-  private RingLayout layout = new RingLayout(List.of(), 0, 0, 40);
+  private RingLayout layout = RingLayout.EMPTY;
+  private SplitLayout target = SplitLayout.EMPTY;
   private Bounds area = new BoundingBox(0, 0, 0, 0);
   private List<Bounds> taken = List.of();
 
@@ -111,12 +114,18 @@ final class ElectionLayer extends Group {
   /**
    * Follows the ring.
    *
+   * @param nextTarget where the nodes slide to. Votes are placed there, and move with their nodes
    * @param nextArea votes stay inside it
    * @param nextTaken the marks and texts that votes must not cover
    */
-  void setRingLayout(RingLayout next, Bounds nextArea, List<Bounds> nextTaken) {
-    if (!next.equals(layout) || !nextArea.equals(area) || !nextTaken.equals(taken)) {
+  void setRingLayout(
+      RingLayout next, SplitLayout nextTarget, Bounds nextArea, List<Bounds> nextTaken) {
+    if (!next.equals(layout)
+        || !nextTarget.equals(target)
+        || !nextArea.equals(area)
+        || !nextTaken.equals(taken)) {
       layout = next;
+      target = nextTarget;
       area = nextArea;
       taken = List.copyOf(nextTaken);
       draw();
@@ -171,15 +180,17 @@ final class ElectionLayer extends Group {
 
   /** Adds a label for each round that has room for one, and returns these labels. */
   private List<Label> addFittingLabels(List<VoteRound> rounds, Function<VoteRound, Text> text) {
-    LabelPlacer space = new LabelPlacer(layout, area, taken);
+    LabelPlacer space = new LabelPlacer(target, area, taken);
     List<Label> placed = new ArrayList<>();
     for (VoteRound round : rounds) {
       Label label = tallyLabel(round, text.apply(round));
+      NodeId node = round.candidate();
+      Point2D lag = layout.point(node).subtract(target.ring().point(node));
       space
-          .reserveNextTo(round.candidate(), label.getWidth(), label.getHeight())
+          .reserveTally(node, new Dimension2D(label.getWidth(), label.getHeight()))
           .ifPresentOrElse(
               place -> {
-                label.relocate(place.getMinX(), place.getMinY());
+                label.relocate(place.getMinX() + lag.getX(), place.getMinY() + lag.getY());
                 placed.add(label);
               },
               () -> getChildren().remove(label));

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.ui.pages.cluster.RingViewModel.Edge;
 import java.util.List;
 import java.util.Optional;
+import javafx.geometry.Point2D;
 
 /**
  * Finds the link under the pointer.
@@ -41,25 +42,22 @@ record LinkHit(Edge edge, double distance) {
 
   private static double distance(RingLayout layout, Edge edge, double x, double y) {
     double least = Double.MAX_VALUE;
-    double fromX = layout.x(edge.a());
-    double fromY = layout.y(edge.a());
+    Point2D pointer = new Point2D(x, y);
+    Point2D from = layout.point(edge.a());
     for (int i = 1; i <= PIECES; i++) {
-      double toX = layout.pointX(edge.a(), edge.b(), (double) i / PIECES);
-      double toY = layout.pointY(edge.a(), edge.b(), (double) i / PIECES);
-      least = Math.min(least, distanceToSegment(x, y, fromX, fromY, toX, toY));
-      fromX = toX;
-      fromY = toY;
+      double at = (double) i / PIECES;
+      Point2D to =
+          new Point2D(layout.pointX(edge.a(), edge.b(), at), layout.pointY(edge.a(), edge.b(), at));
+      least = Math.min(least, distanceToSegment(pointer, from, to));
+      from = to;
     }
     return least;
   }
 
-  private static double distanceToSegment(
-      double x, double y, double fromX, double fromY, double toX, double toY) {
-    double dx = toX - fromX;
-    double dy = toY - fromY;
-    double squared = dx * dx + dy * dy;
-    double at =
-        squared == 0 ? 0 : Math.clamp(((x - fromX) * dx + (y - fromY) * dy) / squared, 0.0, 1.0);
-    return Math.hypot(x - (fromX + at * dx), y - (fromY + at * dy));
+  static double distanceToSegment(Point2D point, Point2D from, Point2D to) {
+    Point2D way = to.subtract(from);
+    double squared = way.dotProduct(way);
+    double at = squared == 0 ? 0 : point.subtract(from).dotProduct(way) / squared;
+    return point.distance(from.interpolate(to, Math.clamp(at, 0.0, 1.0)));
   }
 }

@@ -6,10 +6,14 @@ import io.lifeboat.console.ui.kit.control.Mark;
 import io.lifeboat.console.ui.kit.control.RoleMark;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.pages.cluster.RingLayout.Position;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
+import javafx.geometry.Dimension2D;
+import javafx.geometry.Point2D;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleRole;
@@ -26,6 +30,9 @@ final class NodeCardView extends Region {
   private static final PseudoClass DOWN = PseudoClass.getPseudoClass("down");
   private static final PseudoClass CAUSED = PseudoClass.getPseudoClass("caused");
   private static final double HALO = 0.14;
+
+  /** The widths at which a note may wrap, in units of its text size. The last holds any word. */
+  private static final double[] WRAPS = {12, 7.5, 6.5};
 
   private final NodeId node;
   private final RoleMark mark;
@@ -51,6 +58,7 @@ final class NodeCardView extends Region {
     note.setId("note-" + node);
     note.setManaged(false);
     note.setWrapText(true);
+    note.setVisible(false);
     note.setMouseTransparent(true);
     halo.getStyleClass().add("halo");
     tooltip.setShowDelay(Duration.millis(500));
@@ -75,12 +83,11 @@ final class NodeCardView extends Region {
         card.mark().equals(mark.markProperty().get()) && text.length() == note.getText().length();
     mark.setMark(card.mark());
     note.setText(text);
-    note.setVisible(!text.isEmpty());
     note.pseudoClassStateChanged(DOWN, card.mark().shape().isDown());
     note.pseudoClassStateChanged(CAUSED, card.mark().badge() == Mark.Badge.UNNOTICED);
     List<String> details = card.details().stream().map(i18n::text).toList();
     setAccessibleText(String.join(", ", details) + (text.isEmpty() ? "" : ", " + text));
-    tooltip.setText(String.join("\n", details));
+    tooltip.setText(String.join("\n", details) + (text.isEmpty() ? "" : "\n" + text));
     return same;
   }
 
@@ -102,55 +109,95 @@ final class NodeCardView extends Region {
     pseudoClassStateChanged(SELECTED, selected);
   }
 
-  /** The mark and the note, in the coordinates of the ring. */
-  List<Bounds> parts() {
-    double d = mark.diameterProperty().get();
-    Bounds drawn =
-        new BoundingBox(
-            getLayoutX() + (getWidth() - d) / 2, getLayoutY() + (getHeight() - d) / 2, d, d);
-    return note.isVisible() ? List.of(drawn, note.getBoundsInParent()) : List.of(drawn);
+  /** What labels must not cover when the node is at this place: its mark and its badge. */
+  List<Bounds> partsAt(Position place, double follower) {
+    double d = diameter(follower);
+    Mark.Badge badge = mark.markProperty().get().badge();
+    double width = badge.isDamage() ? d * 1.2 : d;
+    // A candidate's diamond is larger than a circle, and has its votes below it.
+    Bounds body =
+        mark.markProperty().get().shape() == Mark.Shape.CANDIDATE
+            ? new BoundingBox(place.x() - d * 0.64, place.y() - d * 0.64, d * 1.28, d * 1.44)
+            : new BoundingBox(place.x() - width / 2, place.y() - d / 2, width, d);
+    return badge == Mark.Badge.NONE
+        ? List.of(body)
+        : List.of(
+            body,
+            new BoundingBox(
+                place.x() + width / 2 - d * 0.3, place.y() - d * 0.6, d * 0.4, d * 0.4));
+  }
+
+  private double diameter(double follower) {
+    boolean leads = mark.markProperty().get().shape() == Mark.Shape.LEADER;
+    return leads ? follower * RingLayout.LEADER_SCALE : follower;
   }
 
   /**
-   * Puts the mark's middle on the place.
+   * Puts the mark's middle on this point.
    *
    * @param follower the diameter of a follower's mark
-   * @param ringWidth the note stays inside it
    */
-  void place(Position place, double follower, double ringWidth) {
-    Mark shown = mark.markProperty().get();
+  void place(Point2D middle, double follower) {
     double largest = follower * RingLayout.LEADER_SCALE;
-    double d = shown.shape() == Mark.Shape.LEADER ? largest : follower;
-    resizeRelocate(place.x() - largest / 2, place.y() - largest / 2, largest, largest);
+    double d = diameter(follower);
+    resizeRelocate(middle.getX() - largest / 2, middle.getY() - largest / 2, largest, largest);
     mark.diameterProperty().set(d);
     mark.resizeRelocate((largest - d) / 2, (largest - d) / 2, d, d);
     halo.setCenterX(largest / 2);
     halo.setCenterY(largest / 2);
     halo.setRadius(d / 2 + follower * HALO);
-    placeNote(
-        place, d / 2 + follower * HALO + 4, ringWidth, shown.badge().isDamage() ? d * 0.35 : 0);
   }
 
-  /** A damaged node is wider, and its badge sits at the upper right. A note keeps clear of both. */
-  private void placeNote(Position place, double gap, double ringWidth, double badge) {
-    double room =
-        switch (place.side()) {
-          case LEFT -> place.x() - gap - badge / 2;
-          case RIGHT -> ringWidth - place.x() - gap - badge;
-          case ABOVE -> ringWidth;
-        };
-    double width = Math.min(Math.ceil(note.prefWidth(-1)), room - 4);
-    double height = note.prefHeight(width);
-    note.setTextAlignment(
-        place.side() == RingLayout.Side.LEFT ? TextAlignment.RIGHT : TextAlignment.LEFT);
-    note.setAlignment(place.side() == RingLayout.Side.LEFT ? Pos.CENTER_RIGHT : Pos.CENTER_LEFT);
-    double middle = Math.max(0, place.y() - height / 2);
-    switch (place.side()) {
-      case LEFT -> note.resizeRelocate(place.x() - gap - badge / 2 - width, middle, width, height);
-      case RIGHT -> note.resizeRelocate(place.x() + gap + badge, middle, width, height);
-      case ABOVE ->
+  /**
+   * Puts the note next to the node. If there is no room, only the tooltip has its text.
+   *
+   * @param lag how far the node still is from this place
+   */
+  void placeNote(LabelPlacer placer, Position place, Point2D lag, double follower) {
+    double d = diameter(follower);
+    double gap = d / 2 + follower * HALO + 4;
+    // A damaged node is wider.
+    double wider = mark.markProperty().get().badge().isDamage() ? d * 0.25 : 0;
+    Optional<Bounds> found =
+        note.getText().isEmpty()
+            ? Optional.empty()
+            : placer.reserveNote(place, new Dimension2D(gap + wider, gap), noteSizes());
+    note.setVisible(found.isPresent());
+    found.ifPresent(
+        box -> {
+          alignNote(box, place.x());
           note.resizeRelocate(
-              place.x() - width / 2, Math.max(0, place.y() - gap - height), width, height);
+              box.getMinX() + lag.getX(),
+              box.getMinY() + lag.getY(),
+              box.getWidth(),
+              box.getHeight());
+        });
+  }
+
+  private List<Dimension2D> noteSizes() {
+    double line = Math.ceil(note.prefWidth(-1));
+    List<Dimension2D> sizes =
+        new ArrayList<>(List.of(new Dimension2D(line, note.prefHeight(line))));
+    for (double ems : WRAPS) {
+      double width = Math.ceil(ems * note.getFont().getSize());
+      if (width < line) {
+        sizes.add(new Dimension2D(width, note.prefHeight(width)));
+      }
+    }
+    return sizes;
+  }
+
+  /** The lines of a wrapped note start or end at the node. */
+  private void alignNote(Bounds box, double nodeX) {
+    if (box.getMaxX() < nodeX) {
+      note.setTextAlignment(TextAlignment.RIGHT);
+      note.setAlignment(Pos.CENTER_RIGHT);
+    } else if (box.getMinX() > nodeX) {
+      note.setTextAlignment(TextAlignment.LEFT);
+      note.setAlignment(Pos.CENTER_LEFT);
+    } else {
+      note.setTextAlignment(TextAlignment.CENTER);
+      note.setAlignment(Pos.CENTER);
     }
   }
 

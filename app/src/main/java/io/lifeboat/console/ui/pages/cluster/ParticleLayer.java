@@ -19,10 +19,10 @@ final class ParticleLayer extends Canvas {
 
   /** Covers only the ring, because each frame repaints the whole canvas. */
   void resizeToRing(RingLayout layout) {
-    double left = layout.centreX();
-    double right = layout.centreX();
-    double top = layout.centreY();
-    double bottom = layout.centreY();
+    double left = layout.clientX();
+    double right = layout.clientX();
+    double top = layout.clientY();
+    double bottom = layout.clientY();
     for (RingLayout.Position place : layout.places()) {
       left = Math.min(left, place.x());
       right = Math.max(right, place.x());

@@ -28,7 +28,7 @@ record PartitionSides(List<Group> groups, int voters) {
   /**
    * One side.
    *
-   * @param endpoints its members, and the client if it is here
+   * @param endpoints its members, and the client if it reaches one of them
    * @param running how many of its members run and can work together
    */
   record Group(Set<NodeId> endpoints, int running, boolean hasQuorum) {}
@@ -78,27 +78,35 @@ record PartitionSides(List<Group> groups, int voters) {
       return NONE;
     }
     groups.sort(Comparator.comparingInt(group -> -group.running));
-    groups.stream()
-        .filter(
-            group ->
-                group.endpoints.stream().anyMatch(node -> topology.isLinked(NodeId.CLIENT, node)))
-        .findFirst()
-        .ifPresent(group -> group.endpoints.add(NodeId.CLIENT));
+    for (NodeId learner : topology.learners()) {
+      List<Group> reached = reachedBy(learner, groups, topology);
+      // Like any node that reaches two sides, it is a bridge.
+      if (reached.size() > 1) {
+        return NONE;
+      }
+      reached.forEach(group -> group.endpoints.add(learner));
+    }
+    reachedBy(NodeId.CLIENT, groups, topology).forEach(group -> group.endpoints.add(NodeId.CLIENT));
     return new PartitionSides(List.copyOf(groups), topology.voters().size());
   }
 
+  private static List<Group> reachedBy(NodeId endpoint, List<Group> groups, Topology topology) {
+    return groups.stream()
+        .filter(group -> group.endpoints.stream().anyMatch(to -> isOpen(endpoint, to, topology)))
+        .toList();
+  }
+
   /** A link that is cut in one direction only does not separate two sides. */
+  private static boolean isOpen(NodeId a, NodeId b, Topology topology) {
+    return !topology.cut().contains(new Link(a, b)) || !topology.cut().contains(new Link(b, a));
+  }
+
   private static Set<NodeId> removeConnectedGroup(Set<NodeId> left, Topology topology) {
     List<NodeId> found = new ArrayList<>(List.of(left.iterator().next()));
     left.removeAll(found);
     for (int i = 0; i < found.size(); i++) {
       NodeId from = found.get(i);
-      List<NodeId> next =
-          left.stream()
-              .filter(
-                  to ->
-                      !topology.cut().containsAll(List.of(new Link(from, to), new Link(to, from))))
-              .toList();
+      List<NodeId> next = left.stream().filter(to -> isOpen(from, to, topology)).toList();
       found.addAll(next);
       next.forEach(left::remove);
     }
@@ -121,7 +129,10 @@ record PartitionSides(List<Group> groups, int voters) {
 
   /** Whether a border runs between the two. */
   boolean areSeparated(NodeId a, NodeId b) {
-    return groupOf(a).isPresent() && groupOf(b).isPresent() && !groupOf(a).equals(groupOf(b));
+    return groupOf(a).isPresent()
+        && groupOf(b).isPresent()
+        && groups.stream()
+            .noneMatch(group -> group.endpoints.contains(a) && group.endpoints.contains(b));
   }
 
   Text name(Group group) {

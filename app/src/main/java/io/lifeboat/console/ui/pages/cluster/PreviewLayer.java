@@ -19,12 +19,8 @@ import io.lifeboat.cluster.command.OperatorCommand.StopNode;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.ui.kit.i18n.I18n;
-import java.util.List;
 import java.util.Objects;
-import javafx.geometry.Bounds;
 import javafx.scene.Group;
-import javafx.scene.Node;
 import javafx.scene.shape.Circle;
 import javafx.scene.shape.Line;
 import javafx.scene.shape.Shape;
@@ -32,38 +28,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows on the ring what the command under the pointer would do. */
 final class PreviewLayer extends Group {
-  private final SideLayer sides;
-  private final Group marks = new Group();
-  private boolean hasSides;
-
-  PreviewLayer(I18n i18n) {
-    sides = new SideLayer("previewed-side", i18n);
-    marks.setId("previewed");
+  PreviewLayer() {
+    setId("previewed");
     setManaged(false);
     setMouseTransparent(true);
-    getChildren().add(marks);
   }
 
-  /** The regions, which go below the nodes. */
-  Node backgroundLayer() {
-    return sides;
-  }
-
-  /** Whether it shows a partition, which replaces the present one. */
-  boolean hasSides() {
-    return hasSides;
-  }
-
-  void draw(
-      @Nullable Command command,
-      ConsoleState state,
-      RingLayout layout,
-      Bounds area,
-      List<Bounds> taken) {
-    marks.getChildren().clear();
-    PartitionSides forecast = sides(command, state);
-    hasSides = !forecast.groups().isEmpty();
-    sides.draw(forecast, layout, area, taken);
+  void draw(@Nullable Command command, ConsoleState state, RingLayout layout) {
+    getChildren().clear();
     switch (command) {
       case KillNode c -> drawCross(c.node(), layout);
       case StopNode c -> drawCross(c.node(), layout);
@@ -90,7 +62,8 @@ final class PreviewLayer extends Group {
     return description.family() == Description.Family.PROCESSES && description.targets().isNode();
   }
 
-  private static PartitionSides sides(@Nullable Command command, ConsoleState state) {
+  /** The sides that the command would leave, which the ring shows in place of the present ones. */
+  static PartitionSides sides(@Nullable Command command, ConsoleState state) {
     Topology topology = state.topology();
     return switch (command) {
       case PartitionNodes c ->
@@ -126,7 +99,7 @@ final class PreviewLayer extends Group {
 
   private void add(Shape shape, String styleClass) {
     shape.getStyleClass().add(styleClass);
-    marks.getChildren().add(shape);
+    getChildren().add(shape);
     shape.applyCss();
   }
 }

@@ -13,7 +13,6 @@ import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.LogMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.theme.Palette;
-import io.lifeboat.console.ui.pages.cluster.RingLayout.Position;
 import io.lifeboat.console.ui.pages.cluster.RingViewModel.Edge;
 import io.lifeboat.console.ui.side.faults.FaultForm;
 import java.util.ArrayList;
@@ -27,6 +26,7 @@ import java.util.function.Consumer;
 import javafx.event.EventTarget;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
 import javafx.geometry.Side;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -39,12 +39,14 @@ import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ring: cached links below, one canvas of messages, nodes as scene-graph nodes on top. Every
- * node keeps its place permanently.
+ * The ring: cached links below, one canvas of messages, nodes as scene-graph nodes on top. A node
+ * leaves its place only to slide to its side of a partition.
  */
 public final class RingView extends Region {
   /** On the stage, a node that the speaker has picked keeps its halo for this long. */
   private static final long PICKED_NANOS = 3_000_000_000L;
+
+  private static final double SLIDE_NANOS = 600e6;
 
   private final Display display;
   private final I18n i18n;
@@ -61,13 +63,24 @@ public final class RingView extends Region {
   private final ParticleField field = new ParticleField(7);
   private final CutLayer cutLayer = new CutLayer();
   private final SideLayer sideLayer;
-  private final PreviewLayer previewLayer;
+  private final SideLayer previewedSideLayer;
+  private final PreviewLayer previewLayer = new PreviewLayer();
   private final PartitionGesture partitionGesture;
   private final LinkHover hover;
   private final RingMenus menus;
   private final ContextMenu menu = new ContextMenu();
   private Palette palette;
-  private RingLayout layout = new RingLayout(List.of(), 0, 0, 40);
+
+  /** Where the endpoints are in this frame. Drawing and the mouse use only this. */
+  private RingLayout layout = RingLayout.EMPTY;
+
+  /** Where they belong. Labels are placed for this, so that they do not jump during a slide. */
+  private SplitLayout target = SplitLayout.EMPTY;
+
+  private @Nullable RingLayout slidesFrom;
+  private long slideNanos;
+  private List<Object> arrangedRoom = List.of();
+  private PartitionSides arrangedSides = PartitionSides.NONE;
 
   /** Whether the marks must be drawn even if none moves. */
   private boolean hasNewMarks;
@@ -90,7 +103,7 @@ public final class RingView extends Region {
     this.gauge = new ClientGauge(i18n);
     this.electionLayer = new ElectionLayer(i18n);
     sideLayer = new SideLayer("side", i18n);
-    previewLayer = new PreviewLayer(i18n);
+    previewedSideLayer = new SideLayer("previewed-side", i18n);
     setId("overview");
     getStyleClass().add("overview");
     cardLayer.setPickOnBounds(false);
@@ -110,7 +123,7 @@ public final class RingView extends Region {
     getChildren()
         .addAll(
             sideLayer,
-            previewLayer.backgroundLayer(),
+            previewedSideLayer,
             cutLayer.backgroundLayer(),
             edgeLayer,
             particleLayer,
@@ -307,6 +320,8 @@ public final class RingView extends Region {
       cards.put(card.node(), view);
       cardLayer.getChildren().addAll(view, view.note());
     }
+    // The new cards need their order for the keyboard.
+    arrangedRoom = List.of();
     markSelection();
   }
 
@@ -363,12 +378,20 @@ public final class RingView extends Region {
   }
 
   /**
-   * One frame of the messages in flight.
+   * One frame of the messages in flight, and of the nodes that slide.
    *
    * @param adds whether more messages set out; those on their way arrive in any case
    * @return whether there is more to move in the next frame
    */
   public boolean renderFrame(double seconds, double pace, boolean adds) {
+    boolean slides = slidesFrom != null;
+    if (slides) {
+      requestLayout();
+    }
+    return moveMessages(seconds, pace, adds) || slides;
+  }
+
+  private boolean moveMessages(double seconds, double pace, boolean adds) {
     if (display.frozenProperty().get()) {
       return false;
     }
@@ -421,57 +444,113 @@ public final class RingView extends Region {
   }
 
   private void layOutRing(double width, double room, double height) {
-    RingLayout next = RingLayout.of(positionCount(), width, room, client.getFont().getSize());
     cardLayer.resizeRelocate(0, 0, width, height);
     cutLayer.resizeRelocate(0, 0, width, height);
     hover.resizeRelocate(0, 0, width, height);
+    Bounds area = new BoundingBox(0, 0, width, room);
+    Command previewed = display.previewedProperty().get();
+    PartitionSides forecast = PreviewLayer.sides(previewed, display.shown());
+    boolean isForecast = !forecast.groups().isEmpty();
+    PartitionSides present = last == null ? PartitionSides.NONE : last.sides();
+    arrange(isForecast ? forecast : present, area);
+    moveEndpoints();
+    partitionGesture.refresh();
+    SideLayer regions = drawRegions(isForecast, area);
+    List<Object> wanted = List.of(Optional.ofNullable(previewed), layout, present);
+    if (!wanted.equals(drawnPreview)) {
+      drawnPreview = wanted;
+      previewLayer.draw(previewed, display.shown(), layout);
+    }
+    placeLabels(regions, area);
+  }
+
+  /** Decides where the endpoints belong. They slide there, unless the picture itself changes. */
+  private void arrange(PartitionSides sides, Bounds area) {
+    double em = client.getFont().getSize();
+    List<Object> room = List.of(positionCount(), area, em);
+    if (room.equals(arrangedRoom) && sides.equals(arrangedSides)) {
+      return;
+    }
+    SplitLayout next = SplitLayout.of(sides, positionCount(), area, em);
+    if (!room.equals(arrangedRoom)) {
+      slidesFrom = null;
+    } else if (!next.ring().equals(target.ring())) {
+      slidesFrom = layout;
+      slideNanos = System.nanoTime();
+    }
+    arrangedRoom = room;
+    arrangedSides = sides;
+    target = next;
+    // Tab follows the order of the children. Unlike a new list, this keeps the focus.
+    for (NodeId node : next.ring().clockwise()) {
+      NodeCardView card = cards.get(node);
+      if (card != null) {
+        card.toFront();
+      }
+    }
+  }
+
+  private void moveEndpoints() {
+    double progress = (System.nanoTime() - slideNanos) / SLIDE_NANOS;
+    if (progress >= 1 || display.reduceMotionProperty().get()) {
+      slidesFrom = null;
+    }
+    RingLayout next =
+        slidesFrom == null ? target.ring() : slidesFrom.towards(target.ring(), progress);
     if (!next.equals(layout)) {
       layout = next;
       // A frozen display has no next frame that would move the marks to their links.
       particleLayer.resizeToRing(layout);
       particleLayer.draw(field, layout, palette);
       edgeLayer.draw(edges, layout);
+      // The link has left the pointer.
+      hover.hide();
     }
-    List<Bounds> taken = new ArrayList<>();
-    for (Position place : layout.places()) {
-      NodeCardView card = cards.get(place.node());
-      if (card != null) {
-        card.place(place, layout.mark(), width);
-        taken.addAll(card.parts());
-      }
-    }
-    partitionGesture.refresh();
-    double w = client.prefWidth(-1);
-    double h = client.prefHeight(-1);
-    client.resizeRelocate(layout.centreX() - w / 2, layout.centreY() - h / 2, w, h);
-    taken.add(client.getBoundsInParent());
-    // A side of a partition may have its name in the same corner.
-    boolean isSplit = last != null && !last.sides().equals(PartitionSides.NONE);
-    List<Bounds> figures =
-        gauge.place(
-            client.getBoundsInParent(),
-            (notice.isVisible() ? notice.getHeight() + 14 : 10) + (isSplit ? h : 0));
-    Bounds area = new BoundingBox(0, 0, width, room);
-    drawRegions(area, taken);
-    taken.addAll(figures);
-    electionLayer.setRingLayout(layout, area, taken);
+    cards.values().forEach(card -> card.place(layout.point(card.node()), layout.mark()));
+    Bounds box = clientBounds(layout);
+    client.resizeRelocate(box.getMinX(), box.getMinY(), box.getWidth(), box.getHeight());
   }
 
-  /** Regions are large, so they are drawn again only when they change. */
-  private void drawRegions(Bounds area, List<Bounds> taken) {
-    PartitionSides sides = last == null ? PartitionSides.NONE : last.sides();
-    List<Object> wanted = List.of(sides, layout, area);
+  private Bounds clientBounds(RingLayout ring) {
+    double w = client.prefWidth(-1);
+    double h = client.prefHeight(-1);
+    return new BoundingBox(
+        Math.rint(ring.clientX() - w / 2), Math.rint(ring.clientY() - h / 2), w, h);
+  }
+
+  /** Returns the layer in use. Regions are large, so they are drawn again only when they change. */
+  private SideLayer drawRegions(boolean isForecast, Bounds area) {
+    SideLayer regions = isForecast ? previewedSideLayer : sideLayer;
+    List<Object> wanted = List.of(isForecast, arrangedSides, arrangedRoom);
     if (!wanted.equals(drawnSides)) {
       drawnSides = wanted;
-      sideLayer.draw(sides, layout, area, taken);
+      (isForecast ? sideLayer : previewedSideLayer).clear();
+      regions.draw(arrangedSides, target.sectors(), area);
     }
-    Command previewed = display.previewedProperty().get();
-    wanted = List.of(Optional.ofNullable(previewed), wanted);
-    if (!wanted.equals(drawnPreview)) {
-      drawnPreview = wanted;
-      previewLayer.draw(previewed, display.shown(), layout, area, taken);
-      sideLayer.setVisible(!previewLayer.hasSides());
-    }
+    return regions;
+  }
+
+  /** Votes come last because they change most often, and then move no other label. */
+  private void placeLabels(SideLayer regions, Bounds area) {
+    RingLayout ring = target.ring();
+    Bounds clientBox = clientBounds(ring);
+    List<Bounds> marks = new ArrayList<>(EdgeLayer.markBounds(edges, ring));
+    marks.add(clientBox);
+    cards.forEach((node, card) -> marks.addAll(card.partsAt(ring.place(node), ring.mark())));
+    LabelPlacer placer = new LabelPlacer(target, area, marks);
+    cards.forEach((node, card) -> card.placeNote(placer, ring.place(node), lag(node), ring.mark()));
+    // A side of a partition may have its name in the corner of the chips.
+    double top =
+        (notice.isVisible() ? notice.getHeight() + 14 : 10)
+            + (target.sectors().isEmpty() ? 0 : clientBox.getHeight());
+    gauge.place(placer, clientBox, lag(NodeId.CLIENT), top);
+    regions.placeNames(placer);
+    electionLayer.setRingLayout(layout, target, area, placer.taken());
+  }
+
+  /** How far a sliding endpoint is from where it belongs. */
+  private Point2D lag(NodeId endpoint) {
+    return layout.point(endpoint).subtract(target.ring().point(endpoint));
   }
 
   /** The highest node number. A removed node leaves a gap, so the others do not move. */

@@ -43,7 +43,7 @@ class RingLayoutTest {
   void placesFirstNodeAtTop(int nodes) {
     RingLayout layout = RingLayout.of(nodes, 900, 500, 13);
 
-    assertThat(layout.places().getFirst().x()).isEqualTo(layout.centreX());
-    assertThat(layout.places().getFirst().y()).isLessThan(layout.centreY());
+    assertThat(layout.places().getFirst().x()).isEqualTo(layout.clientX());
+    assertThat(layout.places().getFirst().y()).isLessThan(layout.clientY());
   }
 }
