@@ -20,21 +20,20 @@ import org.junit.jupiter.api.Test;
 
 /** The votes beside candidates on the ring. */
 class TallyTest extends GuiTest {
-  private static final int NODES = 5;
-
-  private final ScriptedCluster cluster = new ScriptedCluster(NODES, true);
+  private ScriptedCluster cluster = new ScriptedCluster(5, true);
 
   /** n1 is gone; these ask everybody, get one yes and one no each, and wait for the rest. */
   private void asked(int... candidates) {
+    int nodes = cluster.config().nodes().size();
     cluster.tell(new Fact.NodeKilled(NodeId.of(1)));
     for (int candidate : candidates) {
       NodeId from = NodeId.of(candidate);
       cluster.tell(new Fact.RoleChanged(from, Role.CANDIDATE, 2));
-      IntStream.rangeClosed(1, NODES)
+      IntStream.rangeClosed(1, nodes)
           .filter(to -> to != candidate)
           .forEach(
               to -> cluster.tell(new Fact.MessageSent(from, NodeId.of(to), MessageKind.VOTE, 2)));
-      NodeId yes = NodeId.of(candidate % NODES + 1);
+      NodeId yes = NodeId.of(candidate % nodes + 1);
       cluster.tell(new Fact.MessageAnswered(from, yes, MessageKind.VOTE, 2, true));
       cluster.tell(new Fact.MessageUnanswered(from, NodeId.of(1), MessageKind.VOTE, 2));
     }
@@ -66,24 +65,25 @@ class TallyTest extends GuiTest {
 
   @Test
   void talliesCoverNoNodeOnSmallRing() throws Exception {
+    cluster = new ScriptedCluster(9, true);
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
     press(KeyCode.SHORTCUT, KeyCode.EQUALS);
     press(KeyCode.SHORTCUT, KeyCode.EQUALS);
     asked(2, 3, 4, 5);
 
-    await("in figures", () -> isThere("tally-n5") && textOf("tally-n5").equals("2/3"));
+    await("in figures", () -> isThere("tally-n5") && textOf("tally-n5").equals("2/5"));
     awaitFrames();
     assertThat(onFx(() -> find("overview").lookupAll(".vote-tally"))).hasSize(4);
     assertThat(onFx(this::covered)).isEmpty();
     Label label = (Label) find("tally-n3");
-    String text = "n3 requests votes, term 2: 2 granted, 3 needed\nvotes: has 2, needs 3";
+    String text = "n3 requests votes, term 2: 2 granted, 5 needed\nvotes: has 2, needs 5";
     assertThat(label.getTooltip().getText()).isEqualTo(text);
     assertThat(label.getAccessibleText()).isEqualTo(text);
     shot("tally-en-light-1000x700");
     language(Language.CHINESE);
     theme(Theme.DARK);
-    await("still figures", () -> textOf("tally-n3").equals("2/3"));
+    await("still figures", () -> textOf("tally-n3").equals("2/5"));
     shot("tally-zh-dark-1000x700");
   }
 
