@@ -16,7 +16,11 @@ import javafx.geometry.Dimension2D;
  * better place, and one that finds none is left out.
  */
 final class LabelPlacer {
-  private static final int DIRECTIONS = 24;
+  /** Steps from the preferred direction. Right angles come first: they are closest to the mark. */
+  private static final int[] TURNS = {
+    0, -6, 6, -1, 1, -2, 2, -3, 3, -4, 4, -5, 5, -7, 7, -8, 8, -9, 9, -10, 10, -11, 11, 12
+  };
+
   private static final int STEPS = 20;
 
   /** The distance of a free label from the edge of the picture. */
@@ -131,10 +135,10 @@ final class LabelPlacer {
       Dimension2D reach,
       List<Dimension2D> sizes,
       Predicate<Bounds> isAllowed) {
-    for (int i = 0; i < DIRECTIONS; i++) {
-      int turn = i % 2 == 0 ? i / 2 : -(i + 1) / 2;
+    for (int turn : TURNS) {
       for (Dimension2D size : sizes) {
-        Bounds place = inDirection(node, preferred + 2 * Math.PI * turn / DIRECTIONS, reach, size);
+        Bounds place =
+            inDirection(node, preferred + 2 * Math.PI * turn / TURNS.length, reach, size);
         if (area.contains(place)
             && isFree(place)
             && isNearestTo(node, place)
