@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** Wipes or slows the disk of a node. Runs on the conductor's thread. */
@@ -84,8 +85,16 @@ public record DiskFaults(
 
     @Override
     public void onNodeOpened(ActiveFault fault, NodeHandle handle, @Nullable CommandId cause) {
-      if (handle.equals(wiped)) {
-        owner.faults.markCompleted(fault.id(), null, cause);
+      if (!handle.equals(wiped)) {
+        return;
+      }
+      // An external member may still exit over its empty disk, and its start then fails.
+      Runnable complete = () -> owner.faults.markCompleted(fault.id(), null, cause);
+      CompletableFuture<Void> settled = handle.requireProcess().whenSettled();
+      if (settled.state() == Future.State.SUCCESS) {
+        complete.run();
+      } else {
+        var _ = settled.thenRunAsync(complete, owner.context::run);
       }
     }
   }

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -43,6 +44,7 @@ class EtcdMembersTest {
       etcd.carryOut(new NemesisCommand.WipeDisk(NodeId.of(2), false));
       assertFails(
           etcd, "lifeboat member start n2 --initial-cluster-state=existing", 1, "tocommit(");
+      assertThat(etcd.state().faults()).anyMatch(fault -> fault.kind() == FaultKind.WIPED_DISK);
 
       String addAgain =
           """
