@@ -261,10 +261,14 @@ class PlannedChangeTest {
 
   @Test
   void sizeThatWasReportedBeforeTheDrillIsTheBaseline() {
-    List<Fact> sizes =
-        IntStream.rangeClosed(1, 3).<Fact>mapToObj(node -> size(node, 21_000_000)).toList();
+    List<Fact> preparation =
+        List.of(
+            new Fact.MembersSetUp("3.4.23", "data", List.of()),
+            size(1, 21_000_000),
+            size(2, 21_000_000),
+            size(3, 21_000_000));
     DrillRun run =
-        DrillRun.begunOnEtcdAfter(sizes, BuiltInDrills.load("etcd-defragment").text())
+        DrillRun.begunOnEtcdAfter(preparation, BuiltInDrills.load("etcd-defragment").text())
             .cue("change")
             .calm(1)
             .tell(size(2, 1_700_000));
