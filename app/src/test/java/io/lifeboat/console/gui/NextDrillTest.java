@@ -138,8 +138,10 @@ class NextDrillTest extends GuiTest {
 
   @Test
   void completedCourseHidesButton() throws Exception {
-    for (String name : BuiltInDrills.NAMES) {
-      addAttempt(name, "done");
+    for (String name : BuiltInDrills.ALL) {
+      if (!BuiltInDrills.load(name).needsTerminal()) {
+        addAttempt(name, "done");
+      }
     }
     openCatalogue();
     assertThat(isThere("drill-next")).isFalse();
