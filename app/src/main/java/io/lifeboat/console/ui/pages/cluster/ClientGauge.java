@@ -111,7 +111,8 @@ final class ClientGauge {
               .reserveNear(below, NodeId.CLIENT)
               .or(() -> placer.reserveNear(below))
               .orElse(below);
-      gauge.relocate(place.getMinX() + lag.getX(), place.getMinY() + lag.getY());
+      Point2D corner = placer.cornerAfterShift(place, lag);
+      gauge.relocate(corner.getX(), corner.getY());
     }
     chips.autosize();
     if (!chips.getChildren().isEmpty()) {

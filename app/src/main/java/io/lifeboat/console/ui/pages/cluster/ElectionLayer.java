@@ -190,7 +190,8 @@ final class ElectionLayer extends Group {
           .reserveTally(node, new Dimension2D(label.getWidth(), label.getHeight()))
           .ifPresentOrElse(
               place -> {
-                label.relocate(place.getMinX() + lag.getX(), place.getMinY() + lag.getY());
+                Point2D corner = space.cornerAfterShift(place, lag);
+                label.relocate(corner.getX(), corner.getY());
                 placed.add(label);
               },
               () -> getChildren().remove(label));

@@ -10,6 +10,7 @@ import java.util.function.ToDoubleFunction;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Dimension2D;
+import javafx.geometry.Point2D;
 
 /**
  * Finds places for the ring's labels, where they cover nothing. A label that asks earlier gets the
@@ -113,6 +114,13 @@ final class LabelPlacer {
         new Dimension2D(wanted.getWidth(), wanted.getHeight()),
         isAllowed,
         box -> Math.hypot(box.getMinX() - wanted.getMinX(), box.getMinY() - wanted.getMinY()));
+  }
+
+  /** The upper left corner of a label that follows a sliding endpoint. It stops at the edge. */
+  Point2D cornerAfterShift(Bounds place, Point2D shift) {
+    double x = Math.min(place.getMinX() + shift.getX(), area.getMaxX() - place.getWidth());
+    double y = Math.min(place.getMinY() + shift.getY(), area.getMaxY() - place.getHeight());
+    return new Point2D(Math.max(area.getMinX(), x), Math.max(area.getMinY(), y));
   }
 
   private static double outwards(Position place) {

@@ -166,11 +166,8 @@ final class NodeCardView extends Region {
     found.ifPresent(
         box -> {
           alignNote(box, place.x());
-          note.resizeRelocate(
-              box.getMinX() + lag.getX(),
-              box.getMinY() + lag.getY(),
-              box.getWidth(),
-              box.getHeight());
+          Point2D corner = placer.cornerAfterShift(box, lag);
+          note.resizeRelocate(corner.getX(), corner.getY(), box.getWidth(), box.getHeight());
         });
   }
 
