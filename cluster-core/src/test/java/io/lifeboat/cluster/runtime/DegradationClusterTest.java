@@ -11,6 +11,8 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
@@ -23,6 +25,8 @@ import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -113,6 +117,32 @@ class DegradationClusterTest {
       watch.await(
           Fact.GatewayFigures.class,
           f -> f.classes().stream().anyMatch(figures -> figures.stale() > 0));
+    }
+  }
+
+  @Test
+  void refusalsRightAfterFirstElectionAreReported() throws Exception {
+    ClusterConfig config =
+        ClusterConfig.defaults(SEED).withSize(3).withTolerance(ToleranceLevel.MEDIUM);
+    try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
+      FactWatch watch = new FactWatch(cluster);
+      cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
+      watch.awaitLeaderAfter(0);
+      ok(
+          cluster,
+          new NemesisCommand.DisturbLinks(
+              LinkShapes.between(List.of(NodeId.CLIENT), config.nodes()),
+              Set.of(),
+              LinkEffect.CUT,
+              0));
+      Awaitility.await("a refusal")
+          .atMost(Duration.ofMinutes(1))
+          .until(
+              () ->
+                  outcome(cluster, HELLO).detail().contains(Explanation.BECAUSE_OF_QUORUM.with()));
+      ok(cluster, new NemesisCommand.HealAll(""));
+
+      watch.await(Fact.ServiceLevelChanged.class, f -> f.cause() == TreatmentCause.NO_QUORUM);
     }
   }
 

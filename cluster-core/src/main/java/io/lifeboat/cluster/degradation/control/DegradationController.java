@@ -133,6 +133,9 @@ public final class DegradationController implements AutoCloseable {
     settings.refresh();
     health = gauge.measure(reporter.level(), reporter.levelAgeMillis());
     forgetCutOff();
+    if (!health.hasQuorum() && (ticksWithLeader > 0 || isCutOff)) {
+      ticksWithLeader = SETTLING; // This is a fault, and no longer the cluster's start.
+    }
     if (context.leader().isPresent()) {
       settings.reconcile();
     }
