@@ -160,7 +160,7 @@ class LedExerciseTest extends GuiTest {
     until("the truth", () -> describe(follower).contains("Frozen"));
     look(trainee());
     assertThat(describe(follower)).doesNotContain("Frozen");
-    until("the silence counts", () -> describe(follower).endsWith("not responding"));
+    until("the silence counts", () -> describe(follower).endsWith("out of contact"));
     until("no margin", () -> textOf("status-quorum").equals("tolerates no failure"));
     assertThat(isThere("fault-strip")).as("a trainee breaks nothing").isFalse();
     assertThat(isThere("heal-all")).isFalse();

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.quorum;
 
+import com.google.common.collect.Sets;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
@@ -165,8 +166,23 @@ public record Topology(
     return Math.max(workingGroup(leader).size(), largestGroup(leader).size());
   }
 
+  /**
+   * How many more voters may fail, whichever they are; negative without a quorum. It is below the
+   * number of spare voters if they depend on one of them to reach each other.
+   */
   public int margin(@Nullable NodeId leader) {
-    return Quorum.margin(voters.size(), availableCount(leader));
+    int spare = Quorum.margin(voters.size(), availableCount(leader));
+    int certain = Math.max(0, Quorum.margin(voters.size(), largestGroup(leader).size()));
+    int margin = spare;
+    while (margin > certain && !survives(margin)) {
+      margin--;
+    }
+    return margin;
+  }
+
+  private boolean survives(int failures) {
+    return Sets.combinations(running, running.size() - failures).stream()
+        .allMatch(left -> new Topology(voters, left, cut).hasQuorum());
   }
 
   /** The margin for a client. It is negative if none of the voters that it reaches could lead. */

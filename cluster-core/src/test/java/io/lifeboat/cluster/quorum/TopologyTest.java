@@ -95,6 +95,17 @@ class TopologyTest {
     }
   }
 
+  @Test
+  void marginCountsLossOfNodeOnWhichOthersDepend() {
+    Topology three = new Topology(nodes(3), nodes(3), Set.of(new Link(N2, N3)));
+    Topology five = new Topology(nodes(5), nodes(5), Set.of(new Link(N2, N3)));
+
+    assertThat(three.availableCount(N1)).isEqualTo(3);
+    assertThat(three.margin(N1)).isZero();
+    assertThat(five.margin(N1)).as("of any three, one reaches both others").isEqualTo(2);
+    assertThat(five.withCut(List.of(N2), List.of(NodeId.of(4))).margin(N1)).isEqualTo(1);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
   void intactMajorityMatchesDefinition(int size) {

@@ -65,7 +65,7 @@ final class QuorumFormatter {
             forecast.majority().size(),
             forecast.voters(),
             forecast.quorum(),
-            describeMargin(Quorum.margin(forecast.voters(), forecast.majority().size())));
+            describeMargin(forecast.margin()));
     Text client =
         Text.of(
             forecast.canClientReachMajority() ? FactsMsg.SIDE_CLIENT_IN : FactsMsg.SIDE_CLIENT_OUT);
@@ -102,8 +102,8 @@ final class QuorumFormatter {
         available == voters
             ? Text.of(FactsMsg.VOTERS_ALL, voters)
             : Text.of(FactsMsg.VOTERS_SOME, voters, available);
-    int quorum = Quorum.of(voters);
-    return Text.of(FactsMsg.VOTERS_NOW, count, quorum, describeMargin(available - quorum));
+    int margin = voters == 0 ? -1 : topology.margin(leader);
+    return Text.of(FactsMsg.VOTERS_NOW, count, Quorum.of(voters), describeMargin(margin));
   }
 
   private static Text describeMargin(int margin) {

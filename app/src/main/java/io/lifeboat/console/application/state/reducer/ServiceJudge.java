@@ -30,7 +30,7 @@ public final class ServiceJudge {
     int voters = topology.voters().size();
     int available = voters == 0 ? 0 : topology.availableCount(leader);
     int quorum = voters == 0 ? 0 : topology.quorum();
-    int margin = available - quorum;
+    int margin = voters == 0 ? 0 : topology.margin(leader);
     // Only an acknowledgement ends an outage. A store that refuses gives none, nor do idle clients.
     boolean refuses = ready && state.run.deployment().external().refusesWrites();
     boolean isIdle = !state.workload.enabled() && state.client.inFlight() == 0;

@@ -174,7 +174,12 @@ record StatusModel(
     if (margin > 0 && damaged > 0) {
       return Text.of(UiMsg.QUORUM_DAMAGED, damaged);
     }
-    return margin == 0 ? Text.of(UiMsg.QUORUM_NO_MARGIN) : Text.of(UiMsg.QUORUM_MARGIN, margin);
+    if (margin == 0) {
+      return Text.of(UiMsg.QUORUM_NO_MARGIN);
+    }
+    // A trainee sees whom the leader hears, but not whether the followers reach each other.
+    return Text.of(
+        state.ledger().hidden() ? UiMsg.QUORUM_MARGIN_AT_MOST : UiMsg.QUORUM_MARGIN, margin);
   }
 
   private static StateLabel writes(WriteCount count) {

@@ -45,12 +45,18 @@ final class MarginCheck {
           ? Finding.met(ChecklistMsg.MEMBERS_WORKING, service.available(), service.voters())
           : Finding.open(ChecklistMsg.MEMBERS_BEHIND, behind).askedIf(progress.asksForRecovery());
     }
-    Finding open =
-        service.available() == service.voters()
-            ? Finding.open(ChecklistMsg.MEMBERS_TOO_FEW, service.voters(), 2 * wanted + 1)
-            : Finding.open(ChecklistMsg.MEMBERS_MISSING, service.available(), service.voters());
-    return open.causedBy(findTakers(progress, state))
+    return describeShortfall(service, wanted)
+        .causedBy(findTakers(progress, state))
         .askedIf(progress.asksForRecovery() || service.margin() < progress.left().struckMargin());
+  }
+
+  private static Finding describeShortfall(ServiceState service, int wanted) {
+    if (service.available() < service.voters()) {
+      return Finding.open(ChecklistMsg.MEMBERS_MISSING, service.available(), service.voters());
+    }
+    return service.voters() <= 2 * wanted
+        ? Finding.open(ChecklistMsg.MEMBERS_TOO_FEW, service.voters(), 2 * wanted + 1)
+        : Finding.open(ChecklistMsg.MEMBERS_UNLINKED);
   }
 
   /** The needless actions whose nodes are still missing. */
