@@ -132,20 +132,14 @@ class AlarmsTest extends GuiTest {
             textOf("banner-title")
                 .equals("Clients are served. n1 still believes it leads an old term."));
 
-    click("banner-what-to-do");
-    await("guidance", () -> textOf("banner-guidance").startsWith("Do not read from this node."));
-    click("banner-open-display");
+    click("show-alarms");
+    select(0);
+    await(
+        "guidance",
+        () -> textOf("alarm-detail-guidance").startsWith("Do not read from this node."));
+    click("alarm-detail-open-display");
 
     await("the node", () -> textOf("face-name").equals("n1"));
-    assertThat(isThere("banner-guidance")).as("it would cover the node").isFalse();
-    click("banner-what-to-do");
-    await("guidance again", () -> isThere("banner-guidance"));
-    press(KeyCode.ESCAPE);
-    await("it closes", () -> !isThere("banner-guidance"));
-    click("banner-what-to-do");
-    await("guidance once more", () -> isThere("banner-guidance"));
-    click("show-data");
-    await("it does not cover another page", () -> !isThere("banner-guidance"));
   }
 
   @Test
@@ -196,7 +190,7 @@ class AlarmsTest extends GuiTest {
     cluster.calm(4);
     await("the alarms", () -> state().alarms().active().size() >= 2);
     select(0);
-    click("banner-what-to-do");
+    click("what-to-do");
     shot("alarms-en-light-1440x900");
     language(Language.CHINESE);
     size(1000, 700);

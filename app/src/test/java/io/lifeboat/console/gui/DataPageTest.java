@@ -238,14 +238,17 @@ class DataPageTest extends GuiTest {
   }
 
   @Test
-  void alarmAboutFilesLeadsToTheirTab() {
+  void alarmAboutFilesLeadsToTheirTab() throws Exception {
     click("show-lab");
     click("show-cluster");
     cluster.submit(new DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, false));
     cluster.submit(new ScrubNode(N2));
 
-    click("banner-what-to-do");
-    click("banner-open-display");
+    await("the alarm", () -> isThere("alarm-banner"));
+    click("show-alarms");
+    focus("alarm-rows");
+    press(KeyCode.DOWN);
+    click("alarm-detail-open-display");
 
     await("the damaged node", () -> textOf("files-n2").equals("Damaged"));
   }

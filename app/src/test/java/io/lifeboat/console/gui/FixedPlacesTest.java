@@ -126,9 +126,10 @@ class FixedPlacesTest extends GuiTest {
     await("the node is isolated", () -> cluster.asked().contains(new IsolateNode(N3, 0)));
     await("it says so", () -> textOf("headline").startsWith("Clients are served. n3 is cut off"));
     assertThat(changesOnAllPages(before)).as("during faults").isEmpty();
-    click("banner-what-to-do");
-    assertThat(changes(before.get("cluster"), places())).as("under the guidance").isEmpty();
-    press(KeyCode.ESCAPE);
+    click("what-to-do");
+    await("the plan", () -> isThere("plan-action"));
+    click("show-node");
+    assertThat(changes(before.get("cluster"), places())).as("after the plan").isEmpty();
 
     click("heal-all");
     await("the repair", () -> cluster.asked().contains(new RebuildNode(N4)));

@@ -135,9 +135,9 @@ class ManualPictures extends GuiTest {
     click("quick-kill-leader");
     await("the alarm", () -> textOf("status-state").startsWith("Down"));
     letRun(4);
-    click("banner-what-to-do");
+    click("what-to-do");
     take("alarms");
-    press(KeyCode.ESCAPE);
+    click("show-node");
     heal();
     click("show-degradation");
     click("tolerance-low");

@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Describes what recovering the quorum from one node would lose, by the nodes' last reports. */
-final class SurvivorPreview {
+public final class SurvivorPreview {
 
   private SurvivorPreview() {}
 
@@ -37,7 +37,7 @@ final class SurvivorPreview {
         state.topology().isLinked(NodeId.CLIENT, survivor)
             ? what
             : joinSentences(what, Text.of(CommandMsg.PREVIEW_RECOVER_CUT_OFF, survivor));
-    Text loss = joinSentences(effect, describeLoss(valid, state));
+    Text loss = joinSentences(effect, describeLoss(survivor, state));
     return others.stream()
         .filter(node -> node.status() != NodeStatus.QUARANTINED)
         .map(ObservedNode::node)
@@ -48,7 +48,9 @@ final class SurvivorPreview {
         .orElse(loss);
   }
 
-  private static Text describeLoss(long valid, ConsoleState state) {
+  /** How much is lost if only this node's log is kept. */
+  public static Text describeLoss(NodeId survivor, ConsoleState state) {
+    long valid = validIndex(survivor, state);
     long committed = state.logs().committed().commitIndex();
     if (valid < committed) {
       Text loss = Text.of(CommandMsg.PREVIEW_RECOVER_LOSES, valid, committed, committed - valid);
@@ -66,7 +68,8 @@ final class SurvivorPreview {
         : Text.of(CommandMsg.PREVIEW_RECOVER_COMPLETE, valid, committed);
   }
 
-  private static long validIndex(NodeId node, ConsoleState state) {
+  /** Up to where the node has the committed log. */
+  public static long validIndex(NodeId node, ConsoleState state) {
     NodeLog log = state.logs().log(node);
     boolean wiped =
         state.faults().stream()

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -40,6 +41,11 @@ public interface EngineAdapter {
 
   /** The lines for a POSIX shell that do the same as the command. */
   default List<String> terminalLines(Command command, ConsoleState state) {
+    return List.of();
+  }
+
+  /** The lines for a POSIX shell that end an alarm for which the console has no command. */
+  default List<String> terminalLines(AlarmKind alarm, ConsoleState state) {
     return List.of();
   }
 

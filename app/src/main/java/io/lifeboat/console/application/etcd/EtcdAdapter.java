@@ -6,6 +6,7 @@ import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.engine.ShellEnvironment;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
@@ -57,6 +58,11 @@ public final class EtcdAdapter implements EngineAdapter {
   @Override
   public List<String> terminalLines(Command command, ConsoleState state) {
     return forInstalledVersion(EtcdctlCommands.of(command, state), state);
+  }
+
+  @Override
+  public List<String> terminalLines(AlarmKind alarm, ConsoleState state) {
+    return forInstalledVersion(EtcdctlCommands.of(alarm), state);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.keyvalue.RecordedValue;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ExternalState;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,6 +73,17 @@ public final class EtcdctlCommands {
                   + etcd.settingsOf(c.node()).map(MemberSettings::clientUrl).orElse("URL")
                   + " get --consistency=s -- "
                   + quote(c.key()));
+      default -> List.of();
+    };
+  }
+
+  /** The lines that end one of etcd's own alarms. */
+  static List<String> of(AlarmKind alarm) {
+    return switch (alarm) {
+      case NO_SPACE ->
+          List.of(ETCDCTL + "compact REVISION", ETCDCTL + "defrag", ETCDCTL + "alarm disarm");
+      case STORE_CORRUPT ->
+          List.of(ETCDCTL + "endpoint hashkv --rev REVISION", ETCDCTL + "alarm disarm");
       default -> List.of();
     };
   }

@@ -65,7 +65,9 @@ record Deviation(Kind kind, String what, Command command) {
     }
     for (ObservedNode node : state.nodes()) {
       boolean down = node.status() == NodeStatus.KILLED || node.status() == NodeStatus.STOPPED;
-      if (down && !state.isDamaged(node) && !state.members().isAdding(node.node())) {
+      if (down
+          && !DamagedCopies.needsRepair(node, state)
+          && !state.members().isAdding(node.node())) {
         all.add(new Deviation(Kind.DOWN, node.node().toString(), new StartNode(node.node())));
       }
     }
@@ -81,10 +83,8 @@ record Deviation(Kind kind, String what, Command command) {
     if (level != null && level.chosen() != null) {
       all.add(new Deviation(Kind.LEVEL, "", new ChooseLevel(null, by, reason, null, false)));
     }
-    for (ObservedNode node : state.nodes()) {
-      if (state.isDamaged(node) || state.isUnderRepair(node.node())) {
-        all.add(new Deviation(Kind.DAMAGE, node.node().toString(), new RebuildNode(node.node())));
-      }
+    for (NodeId node : DamagedCopies.inOrder(state)) {
+      all.add(new Deviation(Kind.DAMAGE, node.toString(), new RebuildNode(node)));
     }
     // A comparison confirms the repairs, or finds the replica that still needs one.
     if (all.stream().noneMatch(each -> each.kind == Kind.DAMAGE)

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.healing;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.Outcome;
@@ -15,9 +16,12 @@ import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Returns the cluster to normal, one kind of difference after another. It uses the same commands as
@@ -36,6 +40,7 @@ public final class HealingProcedure {
   private final boolean wasNormal;
   private final List<Deviation> given = new ArrayList<>();
   private final List<Deviation> abandoned = new ArrayList<>();
+  private final Set<Command> attempted = new HashSet<>();
   private List<Deviation> before = List.of();
   private long changedNanos;
   private long unlockedMicros = Long.MAX_VALUE;
@@ -76,6 +81,10 @@ public final class HealingProcedure {
     boolean late = nowNanos - changedNanos > PATIENCE_NANOS;
     for (Kind kind : Kind.values()) {
       List<Deviation> open = left.stream().filter(each -> isOpen(each, kind)).toList();
+      if (kind == Kind.DAMAGE && !open.isEmpty() && !late && !state.topology().hasQuorum()) {
+        return followPlan(state, nowNanos);
+      }
+      given.removeIf(each -> countLeaderless(each, state) == 1 && attempted.add(each.command()));
       List<Command> commands = commandsFor(open, state);
       if (!commands.isEmpty()) {
         changedNanos = nowNanos;
@@ -93,6 +102,18 @@ public final class HealingProcedure {
     }
     if (late || !left.isEmpty() || !isRecovering(state)) {
       finishedMicros = state.nowMicros();
+    }
+    return List.of();
+  }
+
+  /** Without a quorum, only the plan knows what may help. The user decides on a loss of data. */
+  private List<Command> followPlan(ConsoleState state, long nowNanos) {
+    PlanStep step = RecoveryPlan.of(state).steps().stream().findFirst().orElse(null);
+    if (step != null && step.losesData()) {
+      finishedMicros = state.nowMicros();
+    } else if (step != null && step.command() != null && attempted.add(step.command())) {
+      changedNanos = nowNanos;
+      return List.of(step.command());
     }
     return List.of();
   }
@@ -147,13 +168,27 @@ public final class HealingProcedure {
     if (each.command() instanceof RebuildNode(NodeId node) && state.isUnderRepair(node)) {
       return false;
     }
+    long failures =
+        outcomesOf(each, state)
+            .filter(outcome -> outcome instanceof Outcome.Fail || Outcome.isPartlyDone(outcome))
+            .count();
+    return failures > Math.min(1, countLeaderless(each, state));
+  }
+
+  /** The leader may be gone before the console learns of it. Such a command gets a second try. */
+  private long countLeaderless(Deviation each, ConsoleState state) {
+    return outcomesOf(each, state)
+        .filter(
+            outcome ->
+                outcome instanceof Outcome.Fail fail && fail.reason() == FailReason.NO_LEADER)
+        .count();
+  }
+
+  private Stream<Outcome> outcomesOf(Deviation each, ConsoleState state) {
     return state.commands().stream()
-        .anyMatch(
-            asked ->
-                asked.requestedAtMicros() >= startedMicros
-                    && asked.command().equals(each.command())
-                    && (asked.outcome() instanceof Outcome.Fail
-                        || Outcome.isPartlyDone(asked.outcome())));
+        .filter(asked -> asked.requestedAtMicros() >= startedMicros)
+        .filter(asked -> asked.command().equals(each.command()))
+        .flatMap(asked -> Stream.ofNullable(asked.outcome()));
   }
 
   /** Whether a fault was injected after its start. It reverts faults only once. */
@@ -173,7 +208,7 @@ public final class HealingProcedure {
   }
 
   public boolean hasGivenCommands() {
-    return !given.isEmpty();
+    return !given.isEmpty() || !attempted.isEmpty();
   }
 
   /** Whether everything is back to normal or the remaining steps were abandoned. */
@@ -239,12 +274,6 @@ public final class HealingProcedure {
     return Text.of(HealingMsg.UNDER_WAY, steps.isEmpty() ? Symptoms.of(state) : steps);
   }
 
-  /** The suggested action for the first remaining problem; null for none. */
-  public @Nullable Command suggestedCommand(ConsoleState state) {
-    List<Deviation> left = remainingDeviations(state);
-    return left.isEmpty() ? Symptoms.remedy(state) : left.getFirst().command();
-  }
-
   /** The current step, or the result with the way back. */
   public Headline headline(ConsoleState state, long atMicros) {
     if (!isFinished()) {
@@ -253,12 +282,18 @@ public final class HealingProcedure {
     if (isNormal(state)) {
       return new Headline(report(state), atMicros, false, null);
     }
+    Optional<Text> stop =
+        RecoveryPlan.of(state).steps().stream()
+            .limit(1)
+            .filter(PlanStep::losesData)
+            .map(step -> Text.of(HealingMsg.STOPS_BEFORE_LOSS, step.name()))
+            .findFirst();
     return new Headline(
-        report(state),
+        stop.orElseGet(() -> report(state)),
         atMicros,
         true,
-        suggestedCommand(state),
-        Text.of(HealingMsg.LEFT_ONLY, describeRemaining(state)));
+        null,
+        stop.orElseGet(() -> Text.of(HealingMsg.LEFT_ONLY, describeRemaining(state))));
   }
 
   private List<Text> describeRemaining(ConsoleState state) {

@@ -57,16 +57,20 @@ final class Symptoms {
       parts.add(Text.of(HealingMsg.LEFT_UNSERVED));
     }
     for (ObservedNode node : state.nodes()) {
-      boolean joining = node.status() == NodeStatus.STARTING || node.role() == Role.PROMOTABLE;
       if (node.canParticipate() && node.unreachable()) {
         if (!state.cluster().links().silent().contains(node.node())) {
           parts.add(Text.of(HealingMsg.LEFT_SILENT, node.node()));
         }
-      } else if (joining && node.status().isUp()) {
+      } else if (isJoining(node)) {
         parts.add(Text.of(HealingMsg.LEFT_JOINING, node.node()));
       }
     }
     return parts;
+  }
+
+  static boolean isJoining(ObservedNode node) {
+    return node.status().isUp()
+        && (node.status() == NodeStatus.STARTING || node.role() == Role.PROMOTABLE);
   }
 
   /** The most telling symptom among those that usually end a few seconds after their cause. */
@@ -89,7 +93,7 @@ final class Symptoms {
         .map(alarm -> Text.of(HealingMsg.LEFT_ALARM, alarm.title()));
   }
 
-  private static Stream<AlarmLine> activeAlarms(ConsoleState state) {
+  static Stream<AlarmLine> activeAlarms(ConsoleState state) {
     return Stream.concat(state.alarms().active().stream(), state.alarms().shelved().stream())
         .filter(alarm -> alarm.raises() > 0 && alarm.clearedMicros() == null);
   }

@@ -5,6 +5,8 @@ import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.healing.PlanStep;
+import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ReplicaChecksum;
@@ -15,7 +17,7 @@ import java.util.TreeMap;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The state of the cluster for a script. Only the sentence and the titles are translated. */
+/** The state of the cluster for a script. Only sentences and titles are translated. */
 final class StatusJson {
   private StatusJson() {}
 
@@ -61,6 +63,18 @@ final class StatusJson {
           .put("priority", kebabCase(alarm.priority()))
           .put("cleared", alarm.clearedMicros() != null)
           .put("title", messages.format(alarm.title()));
+    }
+    ArrayNode steps = root.putArray("plan");
+    for (PlanStep step : RecoveryPlan.of(state).steps()) {
+      ArrayNode lines =
+          steps
+              .addObject()
+              .put("step", messages.format(step.name()))
+              .put("benefit", messages.format(step.benefit()))
+              .put("evidence", messages.format(step.evidence()))
+              .put("losesData", step.losesData())
+              .putArray("commands");
+      step.terminalLines().forEach(lines::add);
     }
     root.put("clusterVersion", state.run().deployment().external().clusterVersion());
     return JsonMappers.INDENTED.writeValueAsString(root);

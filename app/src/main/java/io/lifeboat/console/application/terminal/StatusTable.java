@@ -2,6 +2,8 @@ package io.lifeboat.console.application.terminal;
 
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.console.application.healing.PlanStep;
+import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -10,9 +12,11 @@ import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.NodeFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.TerminalMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -74,7 +78,22 @@ final class StatusTable {
                       ? alarm.title()
                       : Text.of(TerminalMsg.CLEARED, alarm.title())));
     }
+    lines.addAll(describePlan(RecoveryPlan.of(state), messages));
     return String.join("\n", lines);
+  }
+
+  private static List<String> describePlan(RecoveryPlan plan, Messages messages) {
+    if (plan.steps().isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>(List.of("", messages.get(PlanMsg.TITLE)));
+    int number = 0;
+    for (PlanStep step : plan.steps()) {
+      lines.add("  " + ++number + ". " + messages.format(step.name()));
+      lines.add("     " + messages.format(Wording.joinSentences(step.evidence(), step.benefit())));
+      step.terminalLines().forEach(line -> lines.add("     $ " + line));
+    }
+    return lines;
   }
 
   private static Text describeFaults(ConsoleState state) {

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.dock;
 
 import io.lifeboat.cluster.model.Link;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.ui.dock.alarms.AlarmListView;
@@ -26,6 +27,7 @@ import io.lifeboat.console.ui.side.faults.FaultForm;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The tabs below the page. */
 public final class Dock {
@@ -118,6 +120,11 @@ public final class Dock {
 
   public void focusAlarmList() {
     alarmList.get().requestFocus();
+  }
+
+  /** Shows an alarm's details; null for none. */
+  public void selectAlarm(@Nullable AlarmKey alarm) {
+    alarmList.get().select(alarm);
   }
 
   public void openEvent(long sequence) {

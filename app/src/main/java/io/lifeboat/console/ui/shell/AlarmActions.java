@@ -74,7 +74,7 @@ final class AlarmActions implements AlarmOperator {
           case TIMELINE -> Dock.TIMELINE;
           case FAULTS -> SideTabs.FAULTS;
           case DETECTION -> tabFor(alarm.kind()).id();
-          case DEGRADATION, LOAD -> DegradationTab.TRAFFIC.id();
+          case DEGRADATION -> DegradationTab.TRAFFIC.id();
           case SECURITY -> SecurityPage.ID;
         });
   }

@@ -141,7 +141,7 @@ final class CommandDispatcher {
       }
       case ACKNOWLEDGE -> acknowledge();
       case ACKNOWLEDGE_ALL -> parts.alarms.submit(new AlarmAction.AcknowledgeAll());
-      case ALARM_ADVICE -> parts.banner.openAdvice();
+      case ALARM_ADVICE -> parts.panels.openAdvice(parts.banner.alarm());
       case FILTER -> {
         parts.panels.registry().select(Dock.EVENTS);
         parts.panels.dock().events().focusFilter();
@@ -260,7 +260,6 @@ final class CommandDispatcher {
     }
     if (parts.panels.ring().cancelDrawing()
         || parts.overlays.close()
-        || parts.banner.closeAdvice()
         || stage.presentation.cancel()) {
       return;
     }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.ui.dock.Dock;
 import io.lifeboat.console.ui.kit.context.ViewContext;
@@ -129,6 +130,16 @@ final class ConsolePanels {
 
   Optional<DrillUiCoordinator> drills() {
     return Optional.ofNullable(drills);
+  }
+
+  /** Opens the plan of recovery. A trainee has none, and gets the guidance of this alarm. */
+  void openAdvice(@Nullable AlarmKey alarm) {
+    if (registry.has(SideTabs.PLAN)) {
+      registry.select(SideTabs.PLAN);
+    } else {
+      context.navigator().open(Dock.ALARMS);
+      dock.selectAlarm(alarm);
+    }
   }
 
   /** The pages that belong in the rail. */

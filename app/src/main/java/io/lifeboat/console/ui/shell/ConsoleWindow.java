@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.command.NewClusterSettings;
+import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
@@ -119,7 +120,12 @@ public final class ConsoleWindow implements Navigator {
         new AlarmActions(
             context, action -> replay.isShowingHistory() || cluster.alarms().test(action));
     AlarmBanner alarmBanner = new AlarmBanner(display, alarms, i18n);
-    status = new StatusBand(context, alarmBanner, () -> run(ShellCommand.HEAL_ALL));
+    status =
+        new StatusBand(
+            context,
+            alarmBanner,
+            () -> run(ShellCommand.HEAL_ALL),
+            () -> run(ShellCommand.ALARM_ADVICE));
     healing =
         new HealingController(
             display,
@@ -138,13 +144,11 @@ public final class ConsoleWindow implements Navigator {
                 processesOffer(),
                 () -> run(ShellCommand.REPLAY_SLOWLY),
                 this::canReplay));
-    panels.centre().selectedProperty().subscribe(() -> alarmBanner.closeAdvice());
     rail = new NavigationRail(panels.centre(), RoleMarks.clusterSection(role), i18n, this::run);
     rail.show(panels.pagesInUse(display.shown()));
     body =
         new WindowBody(
-            new WindowBody.Parts(
-                rail, status, alarmBanner.advice(), panels.workspace(), foot, footer),
+            new WindowBody.Parts(rail, status, panels.workspace(), foot, footer),
             panels.registry(),
             display,
             appearance);
@@ -484,9 +488,16 @@ public final class ConsoleWindow implements Navigator {
     i18n.useTerminology(shown.run().engine());
     ensureNodeSelected(shown);
     Headline headline = healing.headline(shown);
-    status.show(shown, headline, presentation.replayIndicator(), now);
-    presentation.show(shown, headline, now);
     // Commands act on the present, also while the display is frozen.
+    RecoveryPlan plan = RecoveryPlan.of(display.latest());
+    panels.side().showPlan(plan);
+    status.show(
+        shown,
+        headline,
+        healing.isHealing() ? RecoveryPlan.NONE : plan,
+        presentation.replayIndicator(),
+        now);
+    presentation.show(shown, headline, now);
     footer.show(display.latest());
     overlays.tour().show(display.latest());
     overlays.palette().showLock(display.latest().areFaultsLocked());

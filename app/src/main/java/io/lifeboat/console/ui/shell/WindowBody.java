@@ -48,13 +48,11 @@ final class WindowBody extends BorderPane implements PresentationHost {
   /**
    * The parts of a window.
    *
-   * @param advice lies on top of the page
    * @param foot holds the footer, and the bar of a replay
    */
   record Parts(
       NavigationRail rail,
       StatusBand band,
-      Node advice,
       WorkspaceLayout workspace,
       VBox foot,
       FooterView footer) {}
@@ -67,7 +65,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
     setId("console");
     getStyleClass().add("console");
     head = new VBox(parts.band);
-    page = new StackPane(workspace.pane(), parts.advice);
+    page = new StackPane(workspace.pane());
     page.setMinSize(0, 0);
     stage = new BorderPane(page);
     stage.setMinSize(0, 0);
@@ -105,8 +103,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
   void setCover(@Nullable Node next) {
     if (!Objects.equals(next, cover)) {
       cover = next;
-      page.getChildren()
-          .setAll(next == null ? List.of(workspace.pane(), parts.advice) : List.of(next));
+      page.getChildren().setAll(next == null ? workspace.pane() : next);
       Stream.of(rail, parts.band, parts.foot).forEach(part -> Labels.setShown(part, next == null));
     }
   }

@@ -1,7 +1,9 @@
 package io.lifeboat.console.ui.side;
 
+import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.ui.kit.context.Navigator;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
@@ -32,11 +34,15 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** The side of the window: tabs for the selected node and for faults, above the logs. */
+/** The side of the window: tabs for what to do, the selected node and faults, above the logs. */
 public final class SideTabs {
-  /** Below this height, in font sizes, a drill or the form of faults needs the room of the logs. */
+  /**
+   * Below this height, in font sizes, a drill, the plan or the form of faults needs the room of the
+   * logs.
+   */
   private static final double HEIGHT_FOR_LOGS = 44;
 
+  public static final String PLAN = "plan";
   public static final String NODE = "node";
   public static final String FAULTS = "faults";
   public static final String DRILL = "drill";
@@ -51,11 +57,12 @@ public final class SideTabs {
   private final LogTailsView logEnds;
   private final VBox logs;
   private final VBox pane;
+  private RecoveryPlan plan = RecoveryPlan.NONE;
 
   /**
    * Registers the tabs.
    *
-   * @param hasFaults false for a trainee, who must find the faults
+   * @param hasFaults false for a trainee, who must find the faults and their remedies
    */
   public SideTabs(
       ViewContext context, Panels panels, HealingController healing, boolean hasFaults) {
@@ -69,6 +76,12 @@ public final class SideTabs {
             node -> openFaultForm(FaultForm.withTargetNode(node)));
     faults = new Lazy<>(() -> new FaultsPanel(context, healing));
     tabs = panels.registerDeck(WindowLayout.SIDE, new TabGroup(WindowLayout.SIDE));
+    if (hasFaults) {
+      panels.add(
+          tabs,
+          Panel.of(PLAN, PlanMsg.TITLE, () -> new PlanView(context), (view, _) -> view.show(plan))
+              .withHelp(PlanMsg.HELP));
+    }
     panels.add(
         tabs,
         Panel.of(
@@ -79,6 +92,7 @@ public final class SideTabs {
     if (hasFaults) {
       panels.add(tabs, Panel.of(FAULTS, UiMsg.PANEL_FAULTS, faults, FaultsPanel::show));
     }
+    tabs.select(NODE);
     context.display().addPickListener(_ -> showPickedNode());
     tabs.setMinSize(0, 0);
     tabs.setPrefHeight(0);
@@ -92,7 +106,7 @@ public final class SideTabs {
 
   /** A drill's tab stays open, because a click on a node fills in its diagnosis. */
   private void showPickedNode() {
-    if (isOnScreen(FAULTS)) {
+    if (isOnScreen(FAULTS) || isOnScreen(PLAN)) {
       panels.select(NODE);
     }
   }
@@ -128,10 +142,17 @@ public final class SideTabs {
     return tabs;
   }
 
+  /** The tab counts the steps, so that they are noticed while another tab is open. */
+  public void showPlan(RecoveryPlan next) {
+    plan = next;
+    tabs.setBadge(PLAN, next.steps().isEmpty() ? "" : i18n.number(next.steps().size(), 0));
+  }
+
   public void show(ConsoleState shown) {
     if (pane.getScene() != null) {
       boolean isLow = pane.getHeight() < HEIGHT_FOR_LOGS * openLog.getFont().getSize();
-      Labels.setShown(logs, !(isLow && (isOnScreen(DRILL) || isOnScreen(FAULTS))));
+      Labels.setShown(
+          logs, !(isLow && (isOnScreen(DRILL) || isOnScreen(FAULTS) || isOnScreen(PLAN))));
       logEnds.show(shown);
       openLog.setDisable(
           panels.isOnScreen(DataPage.ID)

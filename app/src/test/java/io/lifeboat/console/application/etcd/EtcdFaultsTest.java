@@ -18,6 +18,7 @@ import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TroubleSign;
+import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.healing.NodeRepair;
 import io.lifeboat.console.application.http.Programs;
@@ -149,7 +150,12 @@ class EtcdFaultsTest {
           state -> state.cluster().isDamaged(node) && state.faults().isEmpty() != isKilled);
 
       HealingProcedure healing =
-          new HealingProcedure(etcd.state(), "", false, (_, _) -> true, System.nanoTime());
+          new HealingProcedure(
+              etcd.state(),
+              "",
+              false,
+              (command, now) -> CommandService.checkWithAllRights(command, now).isAllowed(),
+              System.nanoTime());
       etcd.awaitState(
           state -> {
             healing.nextCommands(state, System.nanoTime()).forEach(etcd::run);

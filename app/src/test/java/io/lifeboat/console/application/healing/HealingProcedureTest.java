@@ -75,6 +75,24 @@ class HealingProcedureTest {
     assertThat(healing.isSuperseded(state())).isTrue();
   }
 
+  @Test
+  void repairThatFoundNoLeaderIsTriedOnceMore() {
+    Facts damaged =
+        Facts.healthy(3)
+            .fault("f1", FaultKind.FILES, 2, FaultPhase.VERIFIED, null, "1 bit", "c1")
+            .fault("f1", FaultKind.FILES, 2, FaultPhase.COMPLETED, null);
+    HealingProcedure healing = new HealingProcedure(damaged.state(), "", false, (_, _) -> true, 0);
+    Command repair = new RebuildNode(N2);
+
+    for (String id : List.of("c2", "c3")) {
+      assertThat(healing.nextCommands(damaged.state(), 1)).containsExactly(repair);
+      damaged.requested(id, repair).completed(id, new Outcome.Fail(FailReason.NO_LEADER, ""));
+    }
+
+    assertThat(healing.nextCommands(damaged.state(), 1)).isEmpty();
+    assertThat(healing.isFinished()).isTrue();
+  }
+
   private static HealingProcedure finishedOn(Facts healthy) {
     HealingProcedure healing =
         new HealingProcedure(healthy.state(), "", false, (command, now) -> true, 0);
@@ -133,7 +151,7 @@ class HealingProcedureTest {
     assertThat(healing.isFinished()).isTrue();
     assertThat(english(healing.report(state())))
         .isEqualTo("Back to normal: one fault reverted, n3 started and n2 repaired.");
-    assertThat(healing.suggestedCommand(state())).isNull();
+    assertThat(RecoveryPlan.of(state()).nextAction()).isEmpty();
   }
 
   @Test
@@ -174,7 +192,7 @@ class HealingProcedureTest {
     healing.nextCommands(state(), 3);
     assertThat(healing.isFinished()).isTrue();
     assertThat(english(healing.report(state()))).endsWith("Not healed: n2 has damaged data.");
-    assertThat(healing.suggestedCommand(state())).isEqualTo(rebuild);
+    assertThat(RecoveryPlan.of(state()).steps()).extracting(PlanStep::command).contains(rebuild);
   }
 
   @Test

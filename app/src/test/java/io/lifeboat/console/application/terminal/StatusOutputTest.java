@@ -84,6 +84,22 @@ class StatusOutputTest {
   }
 
   @Test
+  void listsStepsBackToHealthWithTheirCommands() {
+    ConsoleState state = Facts.healthy(3).killed(2).killed(3).state();
+
+    assertThat(table(state).lines())
+        .containsSequence(
+            "What to do",
+            "  1. Start n2",
+            "     The process of n2 is not running. n1 and n2 are then a majority, and clients are"
+                + " served.",
+            "     $ lifeboat do start n2");
+    assertThat(json(state).get("plan").findValuesAsString("step"))
+        .containsExactly("Start n2", "Start n3");
+    assertThat(table(Facts.healthy(3).state())).doesNotContain("What to do");
+  }
+
+  @Test
   void leavesOutRemovedNode() {
     ConsoleState state = Facts.healthy(3).add(new Fact.NodeRemoved(N3)).state();
     assertThat(table(state).lines()).noneMatch(line -> line.startsWith("n3  "));

@@ -11,7 +11,6 @@ public enum AlarmDisplay {
   LOGS,
   TIMELINE,
   FAULTS,
-  LOAD,
   DETECTION,
   DEGRADATION,
   SECURITY;

@@ -3,7 +3,6 @@ package io.lifeboat.console.application.state.alarm;
 import static io.lifeboat.console.application.state.alarm.AlarmDisplay.DEGRADATION;
 import static io.lifeboat.console.application.state.alarm.AlarmDisplay.DETECTION;
 import static io.lifeboat.console.application.state.alarm.AlarmDisplay.LINKS;
-import static io.lifeboat.console.application.state.alarm.AlarmDisplay.LOAD;
 import static io.lifeboat.console.application.state.alarm.AlarmDisplay.LOGS;
 import static io.lifeboat.console.application.state.alarm.AlarmDisplay.NODE;
 import static io.lifeboat.console.application.state.alarm.AlarmDisplay.OVERVIEW;
@@ -43,14 +42,14 @@ public enum AlarmKind {
   SAFETY_BROKEN(CRITICAL, LOGS, 0, 0, 0, SYMPTOM),
   QUORUM_LOST(CRITICAL, OVERVIEW, 500, 0, 1_000, SYMPTOM),
   NO_LEADER(CRITICAL, TIMELINE, 0, 2, 1_000, SYMPTOM),
-  SERVICE_UNAVAILABLE(CRITICAL, LOAD, 0, 2, 1_000, ABOUT_CLIENTS),
+  SERVICE_UNAVAILABLE(CRITICAL, DEGRADATION, 0, 2, 1_000, ABOUT_CLIENTS),
   REPLICA_DIFFERS(CRITICAL, DETECTION, 0, 0, 0, PER_NODE, DAMAGE),
   CANNOT_TELL(CRITICAL, DETECTION, 0, 0, 0, DAMAGE),
   STORE_CORRUPT(CRITICAL, DETECTION, 0, 0, 1_000, DETAILED_TITLE, REFUSES_WRITES),
   EMERGENCY(CRITICAL, DEGRADATION, 5_000, 0, 1_000, SYMPTOM),
   INSUFFICIENT_MEMBERS(CRITICAL, OVERVIEW, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
   MEMBER_WITHOUT_LEADER(CRITICAL, LINKS, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
-  GRPC_REQUESTS_SLOW(CRITICAL, LOAD, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  GRPC_REQUESTS_SLOW(CRITICAL, DEGRADATION, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
   QUOTA_LOW_SPACE(CRITICAL, DETECTION, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
   REQUESTS_FAILING(HIGH, DEGRADATION, 2_500, 3, 2_000, DETAILED_TITLE, ABOUT_CLIENTS),
   QUORUM_MARGIN_ZERO(HIGH, OVERVIEW, 1_000, 0, 1_000, SYMPTOM),
@@ -77,8 +76,8 @@ public enum AlarmKind {
   REPAIR_FAILED(MEDIUM, DETECTION, 0, 0, 0, PER_NODE, SYMPTOM),
   MEMBERS_DOWN(MEDIUM, OVERVIEW, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
   HIGH_LEADER_CHANGES(MEDIUM, TIMELINE, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
-  FAILED_GRPC_REQUESTS(MEDIUM, LOAD, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
-  FAILED_PROPOSALS(MEDIUM, LOAD, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  FAILED_GRPC_REQUESTS(MEDIUM, DEGRADATION, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
+  FAILED_PROPOSALS(MEDIUM, DEGRADATION, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
   COMMUNICATION_SLOW(MEDIUM, LINKS, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
   HIGH_FSYNC_DURATIONS(MEDIUM, NODE, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
   HIGH_COMMIT_DURATIONS(MEDIUM, NODE, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
@@ -197,6 +196,11 @@ public enum AlarmKind {
   /** Whether the monitoring of an external engine has it. A trainee on call gets these too. */
   public boolean isAlert() {
     return has(ALERT);
+  }
+
+  /** Whether the store refuses writes as long as it lasts. */
+  public boolean refusesWrites() {
+    return has(AlarmTrait.REFUSES_WRITES);
   }
 
   boolean has(AlarmTrait trait) {

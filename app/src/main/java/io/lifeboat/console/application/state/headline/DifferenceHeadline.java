@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.state.headline;
 
-import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
@@ -31,8 +30,7 @@ final class DifferenceHeadline {
           && alarm.key().subject() instanceof AlarmSubject.Node(NodeId node)
           && !state.isUnderRepair(node)) {
         Text sentence = describe(node, state.detection());
-        return Optional.of(
-            new Headline(sentence, alarm.raisedMicros(), true, new RebuildNode(node), sentence));
+        return Optional.of(new Headline(sentence, alarm.raisedMicros(), true, node, sentence));
       }
     }
     return Optional.empty();

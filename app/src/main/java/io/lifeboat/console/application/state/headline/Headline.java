@@ -1,11 +1,6 @@
 package io.lifeboat.console.application.state.headline;
 
-import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.command.OperatorCommand.CompareReplicas;
-import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
-import io.lifeboat.cluster.command.OperatorCommand.RenewCertificates;
-import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -18,6 +13,8 @@ import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.ServiceState;
+import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
@@ -41,17 +38,19 @@ import org.jspecify.annotations.Nullable;
  * @param situation the news or the problem
  * @param atMicros when it happened, on the fact clock; null before the first event
  * @param abnormal whether the cluster still has a problem because of it
- * @param offer a command that helps, or null
+ * @param suspect the node whose damage it is about, or null
  * @param gist the part that says more than the alarms of the same moment, or null
  * @param clients what clients get; null if nothing is known about it
+ * @param reason why clients are not served at all; null if they are, or if that is not known
  */
 public record Headline(
     Text situation,
     @Nullable Long atMicros,
     boolean abnormal,
-    @Nullable Command offer,
+    @Nullable NodeId suspect,
     @Nullable Text gist,
-    @Nullable Text clients) {
+    @Nullable Text clients,
+    @Nullable Text reason) {
 
   /** Events this soon after a failover are its consequences. */
   private static final long AFTERMATH_MICROS = 2_000_000;
@@ -75,17 +74,17 @@ public record Headline(
   private static final Messages ENGLISH = Messages.of(Language.ENGLISH);
 
   public Headline(
-      Text sentence, @Nullable Long atMicros, boolean abnormal, @Nullable Command offer) {
-    this(sentence, atMicros, abnormal, offer, null);
+      Text sentence, @Nullable Long atMicros, boolean abnormal, @Nullable NodeId suspect) {
+    this(sentence, atMicros, abnormal, suspect, null);
   }
 
   public Headline(
       Text situation,
       @Nullable Long atMicros,
       boolean abnormal,
-      @Nullable Command offer,
+      @Nullable NodeId suspect,
       @Nullable Text gist) {
-    this(situation, atMicros, abnormal, offer, gist, null);
+    this(situation, atMicros, abnormal, suspect, gist, null, null);
   }
 
   public Text sentence() {
@@ -95,6 +94,9 @@ public record Headline(
   /** What says more than the title of this alarm. Good news never covers a critical one. */
   public Optional<Text> gistAbove(AlarmLine alarm) {
     AlarmKind kind = alarm.key().kind();
+    if (reason != null && kind != AlarmKind.SAFETY_BROKEN) {
+      return Optional.of(reason);
+    }
     boolean isUnrelated = atMicros == null || alarm.raisedMicros() > atMicros + UNRELATED_MICROS;
     return (isUnrelated && !(kind.isAboutClients() && abnormal))
             || (!abnormal && kind.priority() == AlarmPriority.CRITICAL && !alarm.clearing())
@@ -104,7 +106,7 @@ public record Headline(
         : Optional.ofNullable(gist);
   }
 
-  /** The headline for this state. A trainee must find the remedy, so gets no offer. */
+  /** The headline for this state. */
   public static Headline of(ConsoleState state) {
     if (state.phase() == Phase.BLANK || state.phase() == Phase.STARTING) {
       return ofStartup(state);
@@ -113,18 +115,23 @@ public record Headline(
       return new Headline(Text.of(FactsMsg.CLUSTER_STOPPED), null, false, null);
     }
     Headline now = state.ledger().symptomsOnly() ? ofSymptoms(state) : ofPresent(state);
-    boolean refused = !state.run().deployment().certificates().refused().isEmpty();
-    Command offer =
-        refused && now.offer == null
-            ? new RenewCertificates()
-            : ProblemHeadline.firstStep(now.offer, state);
-    return new Headline(
-            now.situation,
-            now.atMicros,
-            now.abnormal,
-            state.ledger().hidden() ? null : offer,
-            now.gist)
+    ServiceState service = state.service();
+    // A new leader is ready within moments, and its election is the news.
+    boolean isDown =
+        service.status() == ServiceStatus.DOWN
+            && (service.leader() == null || service.leaderReady())
+            && !state.ledger().hidden();
+    return OutageReason.of(state)
+        .filter(_ -> isDown)
+        .map(now::withReason)
+        .orElse(now)
         .withClients(state);
+  }
+
+  /** In an outage, neither news nor another problem takes the place of its reason. */
+  private Headline withReason(Text why) {
+    Text said = situation.contains(why) ? situation : why;
+    return new Headline(said, atMicros, true, suspect, gist, clients, why);
   }
 
   /** Starts the sentence with what clients get, if that is known. */
@@ -133,9 +140,10 @@ public record Headline(
         situation,
         atMicros,
         abnormal,
-        offer,
+        suspect,
         gist,
-        ClientsHeadline.isKnown(state) ? ClientsHeadline.describe(state) : null);
+        ClientsHeadline.isKnown(state) ? ClientsHeadline.describe(state) : null,
+        reason);
   }
 
   private static Headline ofPresent(ConsoleState state) {
@@ -144,7 +152,7 @@ public record Headline(
     Optional<Text> leaderless = ServiceHeadline.describeMissingLeader(state);
     if (leaderless.isPresent()) {
       return new Headline(
-          isNews ? news.situation : leaderless.get(), news.atMicros, true, news.offer);
+          isNews ? news.situation : leaderless.get(), news.atMicros, true, news.suspect);
     }
     return ProblemHeadline.ofFewCopies(state, news)
         .or(
@@ -158,7 +166,7 @@ public record Headline(
   /** No alarm names a cut between the clients and the leader, although nothing matters more. */
   private Headline unlessCutOff(ConsoleState state) {
     return ServiceHeadline.describeObstacle(state)
-        .map(cut -> new Headline(cut, atMicros, true, offer, cut))
+        .map(cut -> new Headline(cut, atMicros, true, suspect, cut))
         .orElse(this);
   }
 
@@ -195,7 +203,7 @@ public record Headline(
     return atMicros != null
         && problem.atMicros != null
         && atMicros > problem.atMicros + AFTERMATH_MICROS
-        && !Objects.equals(offer, problem.offer);
+        && (suspect == null || !suspect.equals(problem.suspect));
   }
 
   /** The latest of all causes. A fault starts before its effects, which say more about it. */
@@ -268,13 +276,12 @@ public record Headline(
     HeadlineMsg onDisk =
         damage.kind() == FaultKind.WIPED_DISK ? HeadlineMsg.DISK_WIPED : HeadlineMsg.FILES_CHANGED;
     Text what = Text.of(damage.isInMemory() ? HeadlineMsg.MEMORY_CHANGED : onDisk, damage.node());
-    Command look = damage.isInMemory() ? new CompareReplicas() : new ScrubNode(damage.node());
     return new Headline(
         Wording.joinSentences(
             what, Text.of(detected ? HeadlineMsg.DETECTED : HeadlineMsg.NOT_DETECTED)),
         damage.atMicros(),
         true,
-        detected ? new RebuildNode(damage.node()) : look);
+        detected ? damage.node() : null);
   }
 
   // Other events
@@ -395,7 +402,7 @@ public record Headline(
             state.detection().filesOf(node).isDamaged()
                 ? HeadlineMsg.DAMAGE_FOUND
                 : HeadlineMsg.DIFFERS;
-        return new Headline(Text.of(key, node), event.atMicros(), true, new RebuildNode(node));
+        return new Headline(Text.of(key, node), event.atMicros(), true, node);
       }
       what = Text.of(HeadlineMsg.REPAIRED, what.arguments().getFirst());
     } else if (DifferenceHeadline.hasEnded(event, state.detection())) {
@@ -417,7 +424,7 @@ public record Headline(
         ServiceHeadline.withEffect(what, state),
         event.atMicros() + event.pausedMs() * 1_000,
         event.severity() == Severity.ABNORMAL,
-        damaged == null ? null : new RebuildNode(damaged));
+        damaged);
   }
 
   /** A link can have any number of disturbances. They are the last argument of the title. */

@@ -1,14 +1,10 @@
 package io.lifeboat.console.application.state.headline;
 
-import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.refusal.Refusals;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
-import io.lifeboat.console.application.state.alarm.AlarmSubject;
 import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.HeadlineMsg;
@@ -17,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Says what is still wrong, however long ago it started. */
 final class ProblemHeadline {
@@ -41,7 +36,7 @@ final class ProblemHeadline {
             Wording.joinSentences(copies, Text.of(HeadlineMsg.DAMAGED_NODES, Wording.of(damaged))),
             news.atMicros(),
             true,
-            DifferenceHeadline.of(state).orElse(news).offer(),
+            null,
             copies));
   }
 
@@ -56,30 +51,6 @@ final class ProblemHeadline {
         .map(
             line ->
                 new Headline(
-                    Text.of(HeadlineMsg.PROBLEM, line.title()),
-                    line.raisedMicros(),
-                    true,
-                    repair(line, state)));
-  }
-
-  private static @Nullable Command repair(AlarmLine alarm, ConsoleState state) {
-    return alarm.key().subject() instanceof AlarmSubject.Node(NodeId node)
-            && state.detection().isDamaged(node)
-            && !state.isUnderRepair(node)
-        ? new OperatorCommand.RebuildNode(node)
-        : null;
-  }
-
-  /** A repair that the cluster refuses needs the members that are down, so those start first. */
-  static @Nullable Command firstStep(@Nullable Command offer, ConsoleState state) {
-    if (!(offer instanceof OperatorCommand.RebuildNode)
-        || Refusals.of(offer, state.cluster()).isEmpty()) {
-      return offer;
-    }
-    return state.topology().intactCopies().stream()
-        .<Command>map(OperatorCommand.StartNode::new)
-        .filter(start -> Refusals.of(start, state.cluster()).isEmpty())
-        .findFirst()
-        .orElse(offer);
+                    Text.of(HeadlineMsg.PROBLEM, line.title()), line.raisedMicros(), true, null));
   }
 }

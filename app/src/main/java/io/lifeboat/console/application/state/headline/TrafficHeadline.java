@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.state.headline;
 
-import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -41,12 +40,7 @@ final class TrafficHeadline {
                       .overload()
                       .map(load -> describeLoad(load.factor(), state))
                       .orElse(Text.of(HeadlineMsg.OVERLOAD_LIMITED));
-              return new Headline(
-                  cause,
-                  fault.sinceMicros(),
-                  true,
-                  new NemesisCommand.RevertFault(fault.id()),
-                  cause);
+              return new Headline(cause, fault.sinceMicros(), true, null, cause);
             });
   }
 

@@ -34,18 +34,18 @@ final class AlarmAdvice extends StackPane {
   private final Button open;
   private @Nullable AlarmKey alarm;
 
-  AlarmAdvice(String id, AlarmOperator operator, I18n i18n) {
+  AlarmAdvice(AlarmOperator operator, I18n i18n) {
     this.operator = operator;
     this.i18n = i18n;
     getStyleClass().add("alarm-advice");
-    setId(id + "-advice");
-    cause = Labels.withId(Labels.wrapping(), id + "-cause");
-    consequence = Labels.withId(Labels.wrapping(), id + "-consequence");
-    guidance = Labels.withId(Labels.wrapping(), id + "-guidance");
-    following = Labels.withId(Labels.wrapping(), id + "-following");
-    evidence.setId(id + "-evidence");
+    setId("alarm-detail-advice");
+    cause = Labels.withId(Labels.wrapping(), "alarm-detail-cause");
+    consequence = Labels.withId(Labels.wrapping(), "alarm-detail-consequence");
+    guidance = Labels.withId(Labels.wrapping(), "alarm-detail-guidance");
+    following = Labels.withId(Labels.wrapping(), "alarm-detail-following");
+    evidence.setId("alarm-detail-evidence");
     evidence.setWrapText(true);
-    open = Buttons.of(id + "-open-display", this::openDisplay, "small");
+    open = Buttons.of("alarm-detail-open-display", this::openDisplay, "small");
     getChildren()
         .add(
             new ResponsiveColumns(
@@ -65,11 +65,6 @@ final class AlarmAdvice extends StackPane {
                     Labels.line(i18n.bind(AlarmBoardMsg.WHAT_TO_DO), "column-head"),
                     guidance,
                     open)));
-  }
-
-  /** The button that opens the related display. */
-  Button openButton() {
-    return open;
   }
 
   /** Shows the catalogue's texts, and the alarm's current state, if it is listed. */

@@ -23,17 +23,12 @@ import javafx.beans.binding.Bindings;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.css.PseudoClass;
-import javafx.event.ActionEvent;
-import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
@@ -63,10 +58,8 @@ public final class AlarmBanner extends HBox {
   private final StringProperty allNews = new SimpleStringProperty("");
   private final VBox words = Boxes.column("alarm-words");
   private final Button more;
-  private final ToggleButton whatToDo = new ToggleButton();
   private final Tooltip when = new Tooltip();
   private final Tooltip whole = Tooltips.wrapping(520);
-  private final AlarmAdvice advice;
   private final AlarmBlink blink = new AlarmBlink(this);
   private @Nullable AlarmBannerModel last;
   private @Nullable Headline lastHeadline;
@@ -76,7 +69,6 @@ public final class AlarmBanner extends HBox {
     this.display = display;
     this.operator = operator;
     this.i18n = i18n;
-    this.advice = new AlarmAdvice("banner", operator, i18n);
     setId("alarm-banner");
     getStyleClass().add("alarm-banner");
     setAccessibleRole(AccessibleRole.TEXT);
@@ -87,8 +79,6 @@ public final class AlarmBanner extends HBox {
     since.setTooltip(when);
     flood.setId("banner-flood");
     more = Buttons.of("banner-more", operator::openList, "flat", "small");
-    Buttons.withText(whatToDo, "banner-what-to-do", i18n.bind(AlarmBoardMsg.WHAT_TO_DO));
-    whatToDo.setOnAction(e -> showAdvice(whatToDo.isSelected()));
     priority.setMinWidth(USE_PREF_SIZE);
     since.setMinWidth(USE_PREF_SIZE);
     flood.setMinWidth(USE_PREF_SIZE);
@@ -109,22 +99,9 @@ public final class AlarmBanner extends HBox {
     words
         .widthProperty()
         .subscribe((_, _) -> Optional.ofNullable(lastHeadline).ifPresent(this::showWith));
-    whatToDo.setMinWidth(USE_PREF_SIZE);
-    getChildren().addAll(mark, words, more, whatToDo);
-    advice.getStyleClass().add("floating");
-    // The advice would cover the display that it opens, and the stage has no displays.
-    advice.openButton().addEventHandler(ActionEvent.ACTION, e -> showAdvice(false));
-    display.presentingProperty().subscribe(isOn -> Labels.setShown(advice.openButton(), !isOn));
-    advice.setMaxHeight(USE_PREF_SIZE);
-    StackPane.setAlignment(advice, Pos.TOP_CENTER);
-    showAdvice(false);
+    getChildren().addAll(mark, words, more);
     setShown(false);
     i18n.languageProperty().addListener((o, was, is) -> render());
-  }
-
-  /** The guidance, which lies on top of the page so that opening it moves nothing. */
-  public Node advice() {
-    return advice;
   }
 
   /** The action that answers the displayed alarm. */
@@ -193,7 +170,6 @@ public final class AlarmBanner extends HBox {
     AlarmBannerModel before = last;
     last = model;
     if (model == null || !model.isShown()) {
-      showAdvice(false);
       setShown(false);
     } else if (!model.equals(before)) {
       if (before != null && !before.line().key().equals(model.line().key())) {
@@ -220,7 +196,6 @@ public final class AlarmBanner extends HBox {
 
     setAccessibleText(
         priority.getText() + ": " + i18n.text(model.title()) + ", " + since.getText());
-    advice.show(line.key(), line);
     setShown(true);
   }
 
@@ -244,25 +219,6 @@ public final class AlarmBanner extends HBox {
   /** The alarm that is acknowledged next, even if it has cleared; null for none. */
   public @Nullable AlarmKey alarm() {
     return last == null ? null : last.line().key();
-  }
-
-  /** Opens the alarm's guidance. */
-  public void openAdvice() {
-    if (isVisible()) {
-      showAdvice(true);
-    }
-  }
-
-  /** Closes the guidance. Returns false if it was not open. */
-  public boolean closeAdvice() {
-    boolean open = advice.isVisible();
-    showAdvice(false);
-    return open;
-  }
-
-  private void showAdvice(boolean shown) {
-    whatToDo.setSelected(shown);
-    Labels.setShown(advice, shown);
   }
 
   /** An alarm that has just replaced another one cannot have been read yet. */

@@ -55,7 +55,7 @@ final class AlarmDetail extends VBox {
     acknowledge =
         new ActionButton("alarm-acknowledge", () -> submit(AlarmAction.Acknowledge::new), "small");
     unshelve = new ActionButton("alarm-unshelve", () -> submit(AlarmAction.Unshelve::new), "small");
-    advice = new AlarmAdvice("alarm-detail", operator, i18n);
+    advice = new AlarmAdvice(operator, i18n);
     Label history = Labels.line(i18n.bind(AlarmBoardMsg.HISTORY_OF_IT), "column-head");
     HBox head = new HBox(8, mark, title, Buttons.close("alarm-detail-close", i18n, close));
     getChildren().addAll(head, state, actions(), advice, history, past);

@@ -268,6 +268,15 @@ public final class AlarmListView extends BorderPane {
     list.requestFocus();
   }
 
+  /** Opens the details of this alarm, or of the first one. */
+  public void select(@Nullable AlarmKey alarm) {
+    show(display.latest(), System.nanoTime());
+    rows.stream()
+        .filter(row -> row.key() != null && (alarm == null || alarm.equals(row.key())))
+        .findFirst()
+        .ifPresent(list.getSelectionModel()::select);
+  }
+
   /** Closes the details; false when none were open. */
   public boolean closeDetail() {
     boolean open = !list.getSelectionModel().isEmpty();

@@ -24,6 +24,12 @@ record BannerLines(Text large, @Nullable Text small, boolean isNews) {
     Text problem = Text.of(HeadlineMsg.PROBLEM, alarm);
     Text clients = headline.clients();
     Text gist = headline.gistAbove(model.line()).orElse(null);
+    if (clients != null && gist != null && gist.equals(headline.reason())) {
+      Text both = Wording.joinSentences(clients, gist);
+      return fits.test(both)
+          ? new BannerLines(both, alarm, false)
+          : new BannerLines(clients, Wording.joinSentences(gist, problem), false);
+    }
     List<BannerLines> choices = new ArrayList<>();
     if (clients != null && gist != null) {
       choices.add(new BannerLines(Wording.joinSentences(clients, gist), alarm, true));

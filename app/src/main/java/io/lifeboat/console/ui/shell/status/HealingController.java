@@ -84,6 +84,10 @@ public final class HealingController {
     start(reason, true);
   }
 
+  public boolean isHealing() {
+    return healing != null;
+  }
+
   public boolean canLock() {
     return mayLock.getAsBoolean();
   }

@@ -1,17 +1,10 @@
 package io.lifeboat.console.ui.shell.status;
 
-import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
-import io.lifeboat.cluster.command.SwitchCommand;
-import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
-import io.lifeboat.console.application.text.CommandMsg;
-import io.lifeboat.console.application.text.HeadlineMsg;
-import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.action.ActionItem;
@@ -24,11 +17,11 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.SteadyButton;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.display.Display;
-import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import javafx.css.PseudoClass;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
@@ -70,9 +63,10 @@ public final class StatusBand extends VBox {
   private final HeadlineView headline;
   private final Label past = pill("past-mark", MaterialDesignH.HISTORY);
   private final HBox marks = Boxes.row("status-marks", past);
+  private final Button whatToDo;
   private final SteadyButton action = new SteadyButton();
 
-  public StatusBand(ViewContext context, AlarmBanner alarm, Runnable healAll) {
+  public StatusBand(ViewContext context, AlarmBanner alarm, Runnable healAll, Runnable openAdvice) {
     this.actions = context.actions();
     this.display = context.display();
     this.i18n = context.i18n();
@@ -90,6 +84,7 @@ public final class StatusBand extends VBox {
             "icon-button",
             "flat");
     headline = new HeadlineView(i18n);
+    whatToDo = Boxes.uncut(Buttons.of("what-to-do", i18n.bind(PlanMsg.TITLE), openAdvice));
     statusRow = createStatusRow();
     statusRow.widthProperty().subscribe(this::fitStatusRow);
     getChildren().addAll(statusRow, createHeadlineRow());
@@ -116,7 +111,7 @@ public final class StatusBand extends VBox {
     HBox.setHgrow(words, Priority.ALWAYS);
     marks.setMinWidth(USE_PREF_SIZE);
     action.getStyleClass().add("status-action");
-    HBox row = Boxes.row("status-sentence", marks, words, action);
+    HBox row = Boxes.row("status-sentence", marks, words, whatToDo, action);
     row.setId("status-sentence");
     return row;
   }
@@ -154,13 +149,21 @@ public final class StatusBand extends VBox {
   /**
    * Draws this state.
    *
+   * @param plan the steps that the user may take
    * @param replay what is replayed instead of the present, or null
    */
-  public void show(ConsoleState shown, Headline news, @Nullable Text replay, long nowNanos) {
+  public void show(
+      ConsoleState shown, Headline news, RecoveryPlan plan, @Nullable Text replay, long nowNanos) {
     show(StatusModel.of(shown));
     headline.show(news, shown);
     alarm.show(display.latest(), nowNanos);
-    Command offer = alarm.showWith(news) ? news.offer() : null;
+    Labels.setShown(whatToDo, alarm.isVisible() || !plan.steps().isEmpty());
+    boolean offersStep = alarm.showWith(news) && (news.abnormal() || !alarm.isVisible());
+    SteadyButton.Offer offer =
+        plan.nextAction()
+            .filter(_ -> offersStep)
+            .map(step -> actions.offer("headline-offer", step, i18n))
+            .orElse(null);
     Text notNow =
         display.frozenProperty().get()
             ? Text.of(UiMsg.FROZEN_MARK, display.lagMicros() / 1_000_000L)
@@ -172,7 +175,7 @@ public final class StatusBand extends VBox {
     fitStatusRow();
     // A trainee must also acknowledge the alarms that have cleared.
     boolean waits = alarm.isVisible() || (shown.ledger().hidden() && alarm.alarm() != null);
-    action.offer(waits && offer == null ? alarm.acknowledgement() : suggestedAction(offer));
+    action.offer(waits && offer == null ? alarm.acknowledgement() : offer);
   }
 
   /** A row that does not fit is set in smaller type, but is measured in the usual size. */
@@ -200,36 +203,5 @@ public final class StatusBand extends VBox {
     for (StatusModel.Tone each : StatusModel.Tone.values()) {
       label.pseudoClassStateChanged(PseudoClass.getPseudoClass(each.styleClass()), each == tone);
     }
-  }
-
-  private SteadyButton.@Nullable Offer suggestedAction(@Nullable Command command) {
-    if (command == null) {
-      return null;
-    }
-    ActionItem item = actions.item("headline-offer", command);
-    Text name =
-        switch (command) {
-          case RebuildNode(NodeId node) -> Text.of(CommandMsg.ACTION_REPAIR, node);
-          case SwitchCommand.ActivatePolicy _ -> Text.of(HealingMsg.RESET_POLICY);
-          case SwitchCommand.ForceSwitch _, SwitchCommand.ChooseLevel _ ->
-              Text.of(DegradationPanelMsg.BACK_TO_AUTO);
-          case OperatorCommand.SetWorkload _ -> Text.of(HealingMsg.RESET_LOAD);
-          case NemesisCommand.RevertFault(String id)
-              when display
-                  .latest()
-                  .ledger()
-                  .overload()
-                  .filter(it -> it.id().equals(id))
-                  .isPresent() ->
-              Text.of(HeadlineMsg.END_OVERLOAD);
-          default -> item.name();
-        };
-    return new SteadyButton.Offer(
-        item.id(),
-        command,
-        i18n.text(name),
-        i18n.text(item.statusText()),
-        item.isPossible(),
-        () -> actions.submit(command));
   }
 }

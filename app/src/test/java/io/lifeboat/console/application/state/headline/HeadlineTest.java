@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state.headline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
@@ -11,6 +12,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.BackupInfo;
+import io.lifeboat.cluster.model.CertificateInfo;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FilePart;
@@ -29,6 +31,8 @@ import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.command.QuorumForecast;
+import io.lifeboat.console.application.healing.PlanStep;
+import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.ServiceStatus;
@@ -40,6 +44,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** What the sentence under the ring says, from facts alone. */
@@ -48,6 +53,10 @@ class HeadlineTest {
 
   private static String said(Facts facts) {
     return Messages.of(Language.ENGLISH).format(headline(facts).sentence());
+  }
+
+  private static @Nullable Command nextCommand(ConsoleState state) {
+    return RecoveryPlan.of(state).nextAction().map(PlanStep::command).orElse(null);
   }
 
   private static Headline headline(Facts facts) {
@@ -240,8 +249,7 @@ class HeadlineTest {
   @Test
   void reportsNodesNeededForQuorum() {
     Facts facts = Facts.healthy(5).pause(5_000).killed(1).killed(2).killed(3);
-    assertThat(said(facts))
-        .contains("No leader can be elected: 2 of 5 nodes can communicate; 3 are needed.");
+    assertThat(said(facts)).contains("Only 2 of 5 nodes can work together, and 3 are needed.");
   }
 
   @Test
@@ -263,14 +271,14 @@ class HeadlineTest {
             .fault("f1", FaultKind.FILES, 2, FaultPhase.VERIFIED, null, "1 bit", "c1")
             .fault("f1", FaultKind.FILES, 2, FaultPhase.COMPLETED, null);
     assertThat(said(damaged)).isEqualTo("Part of n2’s files was damaged. Not detected yet.");
-    assertThat(headline(damaged).offer()).isEqualTo(new ScrubNode(N2));
+    assertThat(nextCommand(damaged.fold().state())).isEqualTo(new ScrubNode(N2));
     assertThat(damaged.fold().state().ledger().damage()).hasSize(1);
 
     Finding finding =
         new Finding(
             FilePart.JOURNAL, FindingKind.CORRUPT_RECORD, "raft.log", 5L, 64, 158, "a", "b", 1);
     damaged.add(new Fact.DamageFound(N2, ScanOccasion.ON_DEMAND, List.of(finding), 1));
-    assertThat(headline(damaged).offer()).isEqualTo(new RebuildNode(N2));
+    assertThat(nextCommand(damaged.fold().state())).isEqualTo(new RebuildNode(N2));
 
     damaged.add(
         new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "rebuilt", null));
@@ -284,8 +292,8 @@ class HeadlineTest {
   void leaderLosingMajorityIsNotReportedDead() {
     assertThat(said(Facts.healthy(3).pause(5_000).killed(2).pause(5_000).killed(3)))
         .startsWith(
-            "Clients are not served. n3 is killed. The leader n1 lost its majority. No leader can"
-                + " be elected");
+            "Clients are not served. n3 is killed. The leader n1 lost its majority. Only 1 of 3"
+                + " nodes");
   }
 
   @Test
@@ -330,12 +338,14 @@ class HeadlineTest {
     Facts facts =
         Facts.healthy(3)
             .pause(5_000)
-            .add(new Fact.Certificates(List.of(), refused, Map.of()))
+            .add(
+                new Fact.Certificates(
+                    List.of(new CertificateInfo(N2, "ab", 1, 0)), refused, Map.of()))
             .pause(600)
             .ready(2, 2);
 
     assertThat(said(facts)).startsWith("n1 lost its connections due to refused certificates.");
-    assertThat(headline(facts).offer()).isEqualTo(new RenewCertificates());
+    assertThat(nextCommand(facts.fold().state())).isEqualTo(new RenewCertificates());
   }
 
   @Test
@@ -380,8 +390,8 @@ class HeadlineTest {
       trainee = trainee.next(record);
     }
 
-    assertThat(headline(facts).offer()).isEqualTo(new RebuildNode(N2));
-    assertThat(Headline.of(trainee.state()).offer()).isNull();
+    assertThat(nextCommand(facts.fold().state())).isEqualTo(new RebuildNode(N2));
+    assertThat(nextCommand(trainee.state())).isNull();
   }
 
   @Test
@@ -413,6 +423,7 @@ class HeadlineTest {
     Facts facts = Facts.healthy(5).killed(4).killed(5).pause(5_000);
     facts.add(new Fact.DamageFound(N2, ScanOccasion.ON_DEMAND, List.of(finding), 1));
 
-    assertThat(headline(facts).offer()).isEqualTo(new OperatorCommand.StartNode(NodeId.of(4)));
+    assertThat(nextCommand(facts.fold().state()))
+        .isEqualTo(new OperatorCommand.StartNode(NodeId.of(4)));
   }
 }

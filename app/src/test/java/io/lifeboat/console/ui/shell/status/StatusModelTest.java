@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
@@ -181,7 +182,7 @@ class StatusModelTest {
     Headline headline = Headline.of(seenByTrainee(facts));
     assertThat(english(headline.sentence()))
         .isEqualTo("Clients are served. n3 holds different data. n1 and n2 agree.");
-    assertThat(headline.offer()).isNull();
+    assertThat(RecoveryPlan.of(seenByTrainee(facts)).steps()).isEmpty();
 
     facts.add(new Fact.ReplicasAgree(12, "cccc", List.of(NodeId.of(1), NodeId.of(2), wrong)));
     assertThat(english(Headline.of(seenByTrainee(facts)).sentence()))

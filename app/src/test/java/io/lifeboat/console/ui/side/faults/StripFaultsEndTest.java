@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.console.application.healing.HealingProcedure;
+import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.headline.Headline;
@@ -48,7 +49,7 @@ class StripFaultsEndTest extends HealingFixture {
     HealingProcedure healing = healAll();
     Headline report = healing.headline(latest(), 0);
     assertThat(english(report.sentence())).isEqualTo("Not healed: the policy refuses all writes.");
-    run(Objects.requireNonNull(report.offer()));
+    run(Objects.requireNonNull(RecoveryPlan.of(latest()).nextAction().orElseThrow().command()));
     awaitEnd(healing);
   }
 

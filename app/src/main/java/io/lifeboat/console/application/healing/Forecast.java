@@ -1,0 +1,153 @@
+package io.lifeboat.console.application.healing;
+
+import com.google.common.collect.Sets;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.healing.Remedy.Cause;
+import io.lifeboat.console.application.state.ConsoleState;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The cluster after some steps of a plan.
+ *
+ * @param open the remedies that have not been applied
+ * @param damaged the nodes that have not been repaired
+ */
+record Forecast(ConsoleState state, List<Remedy> open, List<NodeId> damaged) {
+
+  Forecast after(Collection<Remedy> applied) {
+    return new Forecast(
+        state, open.stream().filter(each -> !applied.contains(each)).toList(), damaged);
+  }
+
+  Forecast afterRepair(NodeId node) {
+    return new Forecast(state, open, damaged.stream().filter(each -> !each.equals(node)).toList());
+  }
+
+  /** The nodes and links as the console will show them, once all that can run has started. */
+  Topology expected() {
+    Topology now = state.topology();
+    Set<NodeId> running = new HashSet<>(now.voters());
+    running.removeAll(nodesOf(Cause.STOPS_NODES));
+    running.removeIf(node -> !now.running().contains(node) && !comesBack(node));
+    return new Topology(
+        now.voters(),
+        now.learners(),
+        running,
+        Sets.intersection(now.cut(), disturbedLinks()),
+        Set.copyOf(damaged));
+  }
+
+  private boolean comesBack(NodeId node) {
+    return !nodesOf(Cause.DISTURBS_NODES).contains(node)
+        && !(damaged.contains(node) && DamagedCopies.hasDamagedFiles(node, state));
+  }
+
+  /** The nodes and links on which no fault acts. A node with damaged files may stop at any time. */
+  private Topology reliable() {
+    Topology topology = expected().withCutLinks(disturbedLinks());
+    for (NodeId node : topology.running()) {
+      if (!comesBack(node)) {
+        topology = topology.withoutRunning(node);
+      }
+    }
+    return topology;
+  }
+
+  private Set<NodeId> nodesOf(Cause cause) {
+    return open.stream()
+        .filter(each -> each.cause() == cause)
+        .flatMap(each -> each.nodes().stream())
+        .collect(Collectors.toSet());
+  }
+
+  private Set<Link> disturbedLinks() {
+    return open.stream().flatMap(each -> each.links().stream()).collect(Collectors.toSet());
+  }
+
+  int availableCount() {
+    return expected().availableCount(null);
+  }
+
+  boolean isServiceDisturbed() {
+    return open.stream().anyMatch(each -> each.cause() == Cause.DISTURBS_SERVICE);
+  }
+
+  /** The nodes that certainly get every write. A damaged one may still vote, but is no reserve. */
+  Set<NodeId> followersOfAnyLeader() {
+    if (!isServed()) {
+      return Set.of();
+    }
+    Topology expected = expected();
+    Topology reliable = reliable();
+    return reliable.running().stream()
+        .filter(node -> !damaged.contains(node))
+        .filter(
+            node ->
+                expected.running().stream()
+                    .filter(expected::canReachQuorum)
+                    .allMatch(leader -> reliable.isLinked(leader, node)))
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether clients are certainly served, whichever node wins an election. */
+  boolean isServed() {
+    Topology expected = expected();
+    Topology reliable = reliable();
+    return !isServiceDisturbed()
+        && reliable.largestGroup(null).size() >= reliable.quorum()
+        && expected.running().stream()
+            .filter(node -> expected.canReachQuorum(node) && !damaged.contains(node))
+            .allMatch(reliable::canReachQuorum)
+        && expected.running().stream()
+            .filter(expected::canReachQuorum)
+            .allMatch(node -> reliable.isLinked(NodeId.CLIENT, node));
+  }
+
+  /** Whether the others serve the clients while this node is away, and it can return to them. */
+  boolean canSpare(NodeId node) {
+    // These engines ask every member before a node returns.
+    boolean needsAll =
+        state.run().algorithm() == Algorithm.PAXOS
+            || EngineAdapters.of(state).refusalToAdd() != null;
+    Topology others = reliable().withoutRunning(node);
+    return isServed()
+        && others.largestGroup(null).size() >= others.quorum()
+        && open.stream()
+            .filter(each -> each.cause() != Cause.OTHER)
+            .noneMatch(each -> needsAll || each.affects(node));
+  }
+
+  /**
+   * Few remedies that reach a goal together: one if that is enough, and otherwise a set from which
+   * none can be left out. Empty if all together do not reach it.
+   */
+  Optional<List<Remedy>> findRemedies(Predicate<Forecast> goal) {
+    if (goal.test(this)) {
+      return Optional.of(List.of());
+    }
+    for (Remedy one : open) {
+      if (goal.test(after(List.of(one)))) {
+        return Optional.of(List.of(one));
+      }
+    }
+    if (!goal.test(after(open))) {
+      return Optional.empty();
+    }
+    List<Remedy> needed = open;
+    for (Remedy spare : open.reversed()) {
+      List<Remedy> others = needed.stream().filter(each -> !each.equals(spare)).toList();
+      needed = goal.test(after(others)) ? others : needed;
+    }
+    return Optional.of(needed);
+  }
+}

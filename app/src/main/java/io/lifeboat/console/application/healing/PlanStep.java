@@ -1,0 +1,119 @@
+package io.lifeboat.console.application.healing;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
+import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
+import io.lifeboat.cluster.command.SwitchCommand.ActivatePolicy;
+import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
+import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.command.DataLoss;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.InjectedFault;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
+import io.lifeboat.console.application.state.narration.CommandText;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.text.CommandMsg;
+import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.HealingMsg;
+import io.lifeboat.console.application.text.PlanMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One step of a {@link RecoveryPlan}.
+ *
+ * @param command null if the step is to wait, or the console has no command for it
+ * @param benefit what it will bring
+ * @param evidence what calls for it
+ * @param terminalLines the commands for a shell that do the same
+ */
+public record PlanStep(
+    Text name, @Nullable Command command, Text benefit, Text evidence, List<String> terminalLines) {
+
+  public PlanStep {
+    terminalLines = List.copyOf(terminalLines);
+  }
+
+  static PlanStep of(Command command, Text benefit, Text evidence, ConsoleState state) {
+    return new PlanStep(
+        nameOf(command, state), command, benefit, evidence, terminalLinesOf(command, state));
+  }
+
+  static PlanStep waitFor(Text name, Text evidence) {
+    return new PlanStep(name, null, Text.of(PlanMsg.BY_ITSELF), evidence, List.of());
+  }
+
+  /** The general guidance of an alarm that no command of the console ends. */
+  static PlanStep of(AlarmLine alarm, ConsoleState state) {
+    AlarmKind kind = alarm.key().kind();
+    return new PlanStep(
+        alarm.title(),
+        null,
+        kind.guidance(),
+        kind.condition(),
+        EngineAdapters.of(state).terminalLines(kind, state));
+  }
+
+  /** Whether it gives up data, or may. A new cluster has only what is in a backup. */
+  public boolean losesData() {
+    return command == null ? name.key() == PlanMsg.NEW_CLUSTER : DataLoss.replacesData(command);
+  }
+
+  /** The name, or a shorter one for a button. */
+  public Text label() {
+    return switch (command) {
+      case RevertFault _ when name.key() == PlanMsg.REVERT -> Text.of(PlanMsg.REVERT_BUTTON);
+      case ForceSwitch _, ChooseLevel _ -> Text.of(DegradationPanelMsg.BACK_TO_AUTO);
+      case RecoverQuorum _ -> Text.of(PlanMsg.RECOVER_BUTTON);
+      case null, default -> name;
+    };
+  }
+
+  private static Text nameOf(Command command, ConsoleState state) {
+    return switch (command) {
+      case RebuildNode(NodeId node) -> Text.of(CommandMsg.ACTION_REPAIR, node);
+      case ActivatePolicy _ -> Text.of(HealingMsg.RESET_POLICY);
+      case SetWorkload _ -> Text.of(HealingMsg.RESET_LOAD);
+      case RevertFault(String id) ->
+          state.faults().stream()
+              .filter(fault -> fault.id().equals(id))
+              .map(PlanStep::nameOfRevert)
+              .findFirst()
+              .orElseThrow();
+      default -> CommandText.of(command).name();
+    };
+  }
+
+  private static Text nameOfRevert(InjectedFault fault) {
+    return switch (fault.kind()) {
+      case PARTITION, BRIDGE, MAJORITIES_RING -> Text.of(PlanMsg.END_PARTITION);
+      case OVERLOAD -> Text.of(PlanMsg.END_OVERLOAD);
+      default -> Text.of(PlanMsg.REVERT, FaultKindNames.noun(fault.kind(), fault.targets()));
+    };
+  }
+
+  private static List<String> terminalLinesOf(Command command, ConsoleState state) {
+    List<String> ofEngine = EngineAdapters.of(state).terminalLines(command, state);
+    if (!ofEngine.isEmpty() || command instanceof ActivatePolicy) {
+      return ofEngine;
+    }
+    String fields =
+        switch (command) {
+          case RevertFault(String id) -> id;
+          case ForceSwitch c -> EnumNames.kebabCase(c.name()) + " auto";
+          case ChooseLevel _ -> "auto";
+          case SetWorkload c -> "operationsPerSecond=" + c.settings().operationsPerSecond();
+          default ->
+              CommandText.arguments(command).stream().map(Object::toString).findFirst().orElse("");
+        };
+    return List.of(("lifeboat do " + CommandKind.of(command).word() + " " + fields).strip());
+  }
+}

@@ -1,0 +1,248 @@
+package io.lifeboat.console.application.healing;
+
+import com.google.common.collect.Sets;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand.AddNode;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
+import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.console.application.command.SurvivorPreview;
+import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.state.headline.OutageReason;
+import io.lifeboat.console.application.state.headline.WriteRefusal;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.state.reducer.ServiceJudge;
+import io.lifeboat.console.application.text.DetectionMsg;
+import io.lifeboat.console.application.text.PlanMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Puts the steps back to health in a safe order: service first, then data, then margin. */
+final class Planner {
+  private final ConsoleState state;
+  private final List<PlanStep> steps = new ArrayList<>();
+  private final Forecast present;
+  private Forecast forecast;
+
+  private Planner(ConsoleState state) {
+    this.state = state;
+    present = new Forecast(state, Remedy.allOf(state), DamagedCopies.inOrder(state));
+    forecast = present;
+  }
+
+  static List<PlanStep> stepsFor(ConsoleState state) {
+    Planner planner = new Planner(state);
+    if (planner.restoreService()) {
+      planner.repairData();
+      planner.restoreMargin();
+    }
+    return planner.steps;
+  }
+
+  // Service
+
+  /** Returns false if what follows depends on how the last step turns out. */
+  private boolean restoreService() {
+    if (!forecast.after(forecast.open()).expected().hasQuorum()) {
+      apply(forecast.open());
+      restoreQuorum();
+      return false;
+    }
+    if (state.service().status() == ServiceStatus.DOWN
+        || ServiceJudge.isImpaired(state)
+        || OutageReason.of(state).isPresent()
+        || forecast.isServiceDisturbed()) {
+      apply(forecast.findRemedies(Forecast::isServed).orElse(forecast.open()));
+    }
+    return true;
+  }
+
+  /** Too many nodes are down with damaged files. Everything else is tried before data is lost. */
+  private void restoreQuorum() {
+    for (NodeId node : forecast.damaged()) {
+      Optional<Command> attempt = DamagedCopies.findAttempt(node, state);
+      if (attempt.isPresent()) {
+        add(attempt.get(), Text.of(PlanMsg.MAY_RETURN, node), DamagedCopies.describe(node, state));
+        return;
+      }
+    }
+    Text evidence =
+        Text.of(PlanMsg.SIGN_MAJORITY_DAMAGED, forecast.damaged().stream().sorted().toList());
+    NodeId survivor = DamagedCopies.findSurvivor(state).orElse(null);
+    if (survivor == null) {
+      steps.add(
+          new PlanStep(
+              Text.of(PlanMsg.NEW_CLUSTER),
+              null,
+              Text.of(PlanMsg.NO_WAY_BACK),
+              evidence,
+              List.of()));
+    } else {
+      add(
+          new RecoverQuorum(survivor),
+          Wording.joinSentences(
+              Text.of(PlanMsg.ONLY_WAY, survivor), SurvivorPreview.describeLoss(survivor, state)),
+          evidence);
+    }
+  }
+
+  // Data
+
+  private void repairData() {
+    for (NodeId node : present.damaged()) {
+      apply(forecast.findRemedies(next -> next.canSpare(node)).orElse(forecast.open()));
+      if (!state.isUnderRepair(node)) {
+        repair(node);
+      }
+      forecast = forecast.afterRepair(node);
+    }
+    Deviation.of(state, "").stream()
+        .filter(each -> each.kind() == Deviation.Kind.DIFFERENCE && !isUndecided())
+        .forEach(
+            each ->
+                add(
+                    each.command(),
+                    Text.of(PlanMsg.FINDS_WRONG),
+                    Text.of(PlanMsg.SIGN_DIFFERENCE)));
+  }
+
+  /** Another comparison would not find a majority either. */
+  private boolean isUndecided() {
+    return Symptoms.activeAlarms(state)
+        .anyMatch(each -> each.key().kind() == AlarmKind.CANNOT_TELL);
+  }
+
+  private void repair(NodeId node) {
+    Text evidence = DamagedCopies.describe(node, state);
+    DamagedCopies.findCheck(node, state)
+        .filter(check -> steps.stream().noneMatch(step -> check.equals(step.command())))
+        .ifPresent(check -> add(check, Text.of(PlanMsg.DETECTS), evidence));
+    Text benefit = Text.of(PlanMsg.GETS_COPY, node);
+    boolean isPostponed =
+        present.expected().running().contains(node)
+            && present.expected().withoutRunning(node).margin(null) < 0
+            && forecast.canSpare(node);
+    add(
+        new RebuildNode(node),
+        isPostponed ? Wording.joinSentences(benefit, Text.of(PlanMsg.NEEDED_UNTIL_THEN)) : benefit,
+        evidence);
+  }
+
+  // Margin
+
+  private void restoreMargin() {
+    apply(forecast.open());
+    for (NodeId node : findMissingMembers()) {
+      add(new AddNode(node), Text.of(PlanMsg.JOINS, node), Text.of(PlanMsg.SIGN_MISSING, node));
+    }
+  }
+
+  /** The nodes that a failed repair or a recovery has left outside, unless others have joined. */
+  private List<NodeId> findMissingMembers() {
+    Set<NodeId> beforeRecovery =
+        state.events().reversed().stream()
+            .filter(event -> event.explanation().key() == DetectionMsg.QUORUM_RECOVERED_WHY)
+            .findFirst()
+            .filter(event -> !hasRemovedSince(event.atMicros()))
+            .map(ClusterEvent::nodes)
+            .orElse(Set.of());
+    List<NodeId> outside =
+        state.nodes().stream()
+            .filter(node -> node.status() == NodeStatus.REMOVED)
+            .map(ObservedNode::node)
+            .filter(node -> !state.isUnderRepair(node) && !state.members().isAdding(node))
+            .toList();
+    int lacking = Math.max(0, beforeRecovery.size() - state.cluster().presentNodes().size());
+    return Stream.concat(
+            outside.stream().filter(node -> !state.hasLeft(node)),
+            outside.stream().filter(beforeRecovery::contains).limit(lacking))
+        .distinct()
+        .toList();
+  }
+
+  private boolean hasRemovedSince(long micros) {
+    return state.commands().stream()
+        .anyMatch(
+            asked -> asked.requestedAtMicros() > micros && asked.command() instanceof RemoveNode);
+  }
+
+  // Steps
+
+  /** Takes first the remedy after which most nodes can work together. */
+  private void apply(List<Remedy> remedies) {
+    List<Remedy> left = new ArrayList<>(remedies);
+    while (!left.isEmpty()) {
+      Remedy best =
+          left.stream()
+              .filter(each -> left.stream().noneMatch(each::needs))
+              .max(Comparator.comparingInt(each -> forecast.after(List.of(each)).availableCount()))
+              .orElseThrow();
+      Forecast next = forecast.after(List.of(best));
+      add(best.command(), describeBenefit(best, next), best.evidence());
+      left.remove(best);
+      forecast = next;
+    }
+  }
+
+  private void add(Command command, Text benefit, Text evidence) {
+    steps.add(PlanStep.of(command, benefit, evidence, state));
+  }
+
+  private Text describeBenefit(Remedy remedy, Forecast next) {
+    Topology before = forecast.expected();
+    Topology after = next.expected();
+    Set<NodeId> working = after.workingGroup(null);
+    boolean isDown =
+        state.service().status() == ServiceStatus.DOWN || WriteRefusal.of(state).isPresent();
+    boolean bringsService = isDown && !forecast.isServed() && next.isServed();
+    if (!before.hasQuorum() && after.hasQuorum()) {
+      return Text.of(
+          bringsService ? PlanMsg.MAJORITY_SERVES : PlanMsg.MAJORITY,
+          Wording.of(working),
+          working.size());
+    }
+    if (bringsService) {
+      return Text.of(PlanMsg.SERVES);
+    }
+    if (!after.hasQuorum() && next.availableCount() > forecast.availableCount()) {
+      return Text.of(PlanMsg.CLOSER, next.availableCount(), after.quorum());
+    }
+    Set<NodeId> returning = Sets.difference(next.followersOfAnyLeader(), before.workingGroup(null));
+    Text effect =
+        !returning.isEmpty()
+            ? Text.of(PlanMsg.CATCH_UP, Wording.of(returning), returning.size())
+            : next.availableCount() > forecast.availableCount()
+                ? Text.of(PlanMsg.MORE_WORK, next.availableCount(), after.voters().size())
+                : describeEffect(remedy);
+    int margin = Quorum.margin(after.voters().size(), next.followersOfAnyLeader().size());
+    return margin == after.margin(null) && margin > Math.max(0, before.margin(null))
+        ? Wording.joinSentences(effect, Text.of(PlanMsg.MAY_FAIL, margin))
+        : effect;
+  }
+
+  private static Text describeEffect(Remedy remedy) {
+    if (remedy.command() instanceof SwitchCommand) {
+      return Text.of(PlanMsg.POLICY_DECIDES);
+    }
+    return switch (remedy.cause()) {
+      case STOPS_NODES -> Text.of(PlanMsg.RUNS, Wording.of(remedy.nodes()));
+      case DISTURBS_LINKS -> Text.of(PlanMsg.LINKS_FREED);
+      case DISTURBS_SERVICE -> Text.of(PlanMsg.SERVICE_FREED);
+      case DISTURBS_NODES, OTHER -> Text.of(PlanMsg.FAULT_ENDS);
+    };
+  }
+}

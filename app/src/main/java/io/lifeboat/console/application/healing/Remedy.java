@@ -1,0 +1,198 @@
+package io.lifeboat.console.application.healing;
+
+import com.google.common.collect.Sets;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand.CauseHazard;
+import io.lifeboat.cluster.command.NemesisCommand.HealAll;
+import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
+import io.lifeboat.cluster.command.NemesisCommand.RejoinNode;
+import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
+import io.lifeboat.cluster.command.NemesisCommand.UnfreezeNode;
+import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkShapes;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.command.AffectedLinks;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.InjectedFault;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.state.narration.LinkFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.Phrases;
+import io.lifeboat.console.application.text.PlanMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A command that ends one cause of trouble without touching any data, and what that cause does.
+ *
+ * @param nodes the nodes that it keeps from running, or makes unreliable
+ * @param links the links that it cuts or disturbs
+ * @param evidence how one can tell
+ */
+record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, Text evidence) {
+
+  /** What a cause does. Among remedies that bring the same, an earlier constant comes first. */
+  enum Cause {
+    /** Its nodes do not run. */
+    STOPS_NODES,
+    /** Its nodes may run, but nothing can be promised of them. */
+    DISTURBS_NODES,
+    DISTURBS_LINKS,
+    /** Clients may suffer, however well the nodes work. */
+    DISTURBS_SERVICE,
+    /** Clients do not suffer from it now. */
+    OTHER
+  }
+
+  /** The remedies for everything but damaged data, in the order of their causes. */
+  static List<Remedy> allOf(ConsoleState state) {
+    return Deviation.of(state, "").stream()
+        .flatMap(deviation -> of(deviation, state))
+        .sorted(Comparator.comparing(Remedy::cause))
+        .toList();
+  }
+
+  private static Stream<Remedy> of(Deviation deviation, ConsoleState state) {
+    Command command = deviation.command();
+    return switch (deviation.kind()) {
+      case LOCK, DAMAGE, DIFFERENCE -> Stream.empty();
+      case FAULTS -> ofFaults(state);
+      case SILENT -> {
+        NodeId node = new NodeId(deviation.what());
+        yield Stream.of(toRun(command, node, Text.of(PlanMsg.SIGN_SILENT, node)));
+      }
+      case DOWN -> {
+        NodeId node = new NodeId(deviation.what());
+        yield state.isUnderRepair(node)
+            ? Stream.empty()
+            : Stream.of(toRun(command, node, Text.of(PlanMsg.SIGN_DOWN, node)));
+      }
+      case CERTIFICATES -> {
+        Set<Link> refused = state.cluster().links().refused();
+        Text sign = Text.of(PlanMsg.SIGN_CERTIFICATES);
+        // An external engine refuses its clients, and not the links between its members.
+        Cause cause = refused.isEmpty() ? Cause.DISTURBS_SERVICE : Cause.DISTURBS_LINKS;
+        yield Stream.of(new Remedy(command, cause, Set.of(), refused, sign));
+      }
+      case SWITCH, LEVEL -> {
+        Text sign =
+            command instanceof ForceSwitch c
+                ? Text.of(PlanMsg.SIGN_SWITCH, DegradationFormatter.of(c.name()))
+                : Text.of(PlanMsg.SIGN_LEVEL);
+        Cause cause = state.degradation().isDegraded() ? Cause.DISTURBS_SERVICE : Cause.OTHER;
+        yield Stream.of(new Remedy(command, cause, Set.of(), Set.of(), sign));
+      }
+    };
+  }
+
+  private static Remedy toRun(Command command, NodeId node, Text evidence) {
+    return new Remedy(command, Cause.STOPS_NODES, Set.of(node), Set.of(), evidence);
+  }
+
+  private static Stream<Remedy> ofFaults(ConsoleState state) {
+    if (state.faults().isEmpty()) {
+      Text sign = Text.of(PlanMsg.SIGN_CUT, LinkFormatter.of(state.cutLinks()));
+      return Stream.of(
+          new Remedy(new HealAll(""), Cause.DISTURBS_LINKS, Set.of(), state.cutLinks(), sign));
+    }
+    return state.faults().stream()
+        .filter(fault -> !endsWithStartOrRepair(fault, state))
+        .map(fault -> of(fault, state));
+  }
+
+  private static boolean endsWithStartOrRepair(InjectedFault fault, ConsoleState state) {
+    return switch (fault.kind()) {
+      case WIPED_DISK -> true;
+      case KILL ->
+          !fault.targets().isEmpty()
+              && !(state.commandOf(fault).orElse(null) instanceof CauseHazard);
+      default -> false;
+    };
+  }
+
+  private static Remedy of(InjectedFault fault, ConsoleState state) {
+    Command revert = new RevertFault(fault.id());
+    Set<NodeId> targets = Set.copyOf(fault.targets());
+    Text sign = describe(fault, state);
+    return switch (fault.kind()) {
+      case FREEZE -> {
+        NodeId node = fault.targets().getFirst();
+        yield toRun(new UnfreezeNode(node), node, Text.of(PlanMsg.SIGN_SILENT, node));
+      }
+      case ISOLATE -> {
+        Command rejoin = new RejoinNode(fault.targets().getFirst());
+        yield new Remedy(rejoin, Cause.DISTURBS_LINKS, Set.of(), linksOf(fault, state), sign);
+      }
+      case PARTITION, BRIDGE, MAJORITIES_RING, LINKS, HOLD, MESSAGE ->
+          new Remedy(revert, Cause.DISTURBS_LINKS, Set.of(), linksOf(fault, state), sign);
+      case KILL,
+          FILES,
+          STATE,
+          WRONG_APPLY,
+          WIPED_DISK,
+          SLOW_DISK,
+          MEMORY,
+          DISK,
+          CLOCK,
+          KEY,
+          CONNECTIONS,
+          STARVED_HOST ->
+          new Remedy(revert, Cause.DISTURBS_NODES, targets, Set.of(), sign);
+      case STEP_DOWN,
+          FORCE_ELECTION,
+          SPLIT_VOTE,
+          FLAP_LEADER,
+          LOAD_BURST,
+          OVERLOAD,
+          SLOW_CLIENT,
+          CERTIFICATE,
+          QUOTA,
+          GROWTH ->
+          new Remedy(revert, Cause.DISTURBS_SERVICE, Set.of(), Set.of(), sign);
+      case HOT_KEY, STRANGER -> new Remedy(revert, Cause.OTHER, Set.of(), Set.of(), sign);
+    };
+  }
+
+  /** Without its command, which leaves the log in a long run, any link of a target may be meant. */
+  private static Set<Link> linksOf(InjectedFault fault, ConsoleState state) {
+    Set<NodeId> members = state.members().all();
+    return state
+        .commandOf(fault)
+        .map(command -> AffectedLinks.of(command, members))
+        .orElseGet(
+            () -> LinkShapes.between(fault.targets(), Sets.union(members, Set.of(NodeId.CLIENT))));
+  }
+
+  private static Text describe(InjectedFault fault, ConsoleState state) {
+    if (state.commandOf(fault).orElse(null) instanceof PartitionNodes c) {
+      return Text.of(PlanMsg.SIGN_PARTITION, Wording.of(c.groupA()), Wording.of(c.groupB()));
+    }
+    if (fault.kind() == FaultKind.ISOLATE) {
+      return Text.of(PlanMsg.SIGN_ISOLATED, fault.targets().getFirst());
+    }
+    Text name = FaultKindNames.noun(fault.kind(), fault.targets());
+    return fault.evidence() == null
+        ? Text.of(PlanMsg.SIGN_FAULT, name)
+        : Text.of(PlanMsg.SIGN_FAULT_SEEN, name, Phrases.toText(fault.evidence()));
+  }
+
+  /** Whether the cause acts on this node, or on one of its links. */
+  boolean affects(NodeId node) {
+    return nodes.contains(node)
+        || links.stream().anyMatch(link -> link.from().equals(node) || link.to().equals(node));
+  }
+
+  /** A node is not started into a fault that may end it again. */
+  boolean needs(Remedy other) {
+    return cause == Cause.STOPS_NODES
+        && other.cause == Cause.DISTURBS_NODES
+        && !Collections.disjoint(nodes, other.nodes);
+  }
+}

@@ -1,0 +1,96 @@
+package io.lifeboat.console.application.healing;
+
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand.AddNode;
+import io.lifeboat.cluster.command.OperatorCommand.CompareReplicas;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
+import io.lifeboat.cluster.command.OperatorCommand.RepairRecords;
+import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
+import io.lifeboat.cluster.command.OperatorCommand.RollingRestart;
+import io.lifeboat.cluster.command.OperatorCommand.StartNode;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.command.CommandService;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.narration.CommandText;
+import io.lifeboat.console.application.text.HeadlineMsg;
+import io.lifeboat.console.application.text.PlanMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.Optional;
+
+/** What has to end by itself before the next step, or before the cluster is healthy. */
+final class Waits {
+  private Waits() {}
+
+  /** Empty if the command can be given now. */
+  static Optional<PlanStep> before(Command command, ConsoleState state) {
+    boolean needsCalm =
+        command instanceof RebuildNode
+            || command instanceof AddNode
+            || command instanceof CompareReplicas;
+    boolean needsIdleNodes = command instanceof RepairRecords || command instanceof RecoverQuorum;
+    return findPendingCommand(command, state)
+        .or(() -> needsCalm || needsIdleNodes ? findRepair(state) : Optional.empty())
+        .or(() -> needsCalm ? findUnsettledNodes(state) : Optional.empty())
+        .or(() -> findRefusal(command, state));
+  }
+
+  /** Empty if all nodes are in place under a leader. */
+  static Optional<PlanStep> atEnd(ConsoleState state) {
+    return findRepair(state).or(() -> findUnsettledNodes(state));
+  }
+
+  private static Optional<PlanStep> findPendingCommand(Command next, ConsoleState state) {
+    return state.commands().reversed().stream()
+        .filter(asked -> asked.outcome() == null && isInTheWay(asked.command(), next))
+        .findFirst()
+        .map(
+            asked ->
+                PlanStep.waitFor(
+                    Text.of(PlanMsg.WAIT_COMMAND),
+                    Text.of(PlanMsg.SIGN_PENDING, CommandText.of(asked.command()).request())));
+  }
+
+  private static boolean isInTheWay(Command pending, Command next) {
+    return switch (pending) {
+      case RecoverQuorum _ -> true;
+      case RollingRestart _ -> next instanceof StartNode;
+      case RestartNode(NodeId node, _) -> next.equals(new StartNode(node));
+      case RebuildNode _, RepairRecords _ -> next instanceof RebuildNode || next.equals(pending);
+      default -> next.equals(pending);
+    };
+  }
+
+  private static Optional<PlanStep> findRepair(ConsoleState state) {
+    return state.nodes().stream()
+        .map(ObservedNode::node)
+        .filter(state::isUnderRepair)
+        .findFirst()
+        .map(
+            node ->
+                PlanStep.waitFor(
+                    Text.of(PlanMsg.WAIT_REPAIR, node), Text.of(HeadlineMsg.REPAIRING, node)));
+  }
+
+  private static Optional<PlanStep> findUnsettledNodes(ConsoleState state) {
+    if (state.service().leader() == null || !state.service().leaderReady()) {
+      return Optional.of(
+          PlanStep.waitFor(Text.of(PlanMsg.WAIT_ELECTION), Text.of(PlanMsg.SIGN_NO_LEADER)));
+    }
+    return state.nodes().stream()
+        .filter(node -> Symptoms.isJoining(node) || state.members().isAdding(node.node()))
+        .filter(node -> !state.isDamaged(node))
+        .findFirst()
+        .map(
+            node ->
+                PlanStep.waitFor(
+                    Text.of(PlanMsg.WAIT_JOIN, node.node()),
+                    Text.of(PlanMsg.SIGN_JOINING, node.node())));
+  }
+
+  private static Optional<PlanStep> findRefusal(Command command, ConsoleState state) {
+    return Optional.ofNullable(CommandService.checkWithAllRights(command, state).reason())
+        .map(reason -> PlanStep.waitFor(Text.of(PlanMsg.WAIT_POSSIBLE), reason));
+  }
+}

@@ -1,0 +1,135 @@
+package io.lifeboat.console.application.healing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.CommandSupport;
+import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
+import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Follows the plan of recovery out of seeded mixtures of two to four faults. */
+@Tag("slow")
+@Tag("exclusive")
+@Timeout(value = 3, unit = TimeUnit.HOURS)
+class FollowedPlanTest {
+  private static final Logger LOG = LoggerFactory.getLogger(FollowedPlanTest.class);
+  private static final long FIRST_SEED = Long.getLong("plan.firstSeed", 1);
+
+  @TempDir private Path directory;
+
+  @Test
+  void planLeadsBackToHealthOnRaftAndPaxos() {
+    followAll(
+        Integer.getInteger("plan.states", 18),
+        seed -> seed % 2 == 0 ? EngineKind.PAXOS : EngineKind.ATOMIX);
+  }
+
+  @Test
+  void planLeadsBackToHealthOnEtcd() {
+    assumeTrue(
+        CommandSupport.of(EngineKind.ETCD).unavailableReason().isEmpty(), "etcd is not installed");
+    followAll(Integer.getInteger("plan.etcdStates", 2), _ -> EngineKind.ETCD);
+  }
+
+  @Test
+  void repairBeforeQuorumIsFound() {
+    ClusterConfig config = ClusterConfig.defaults(1).withSize(3);
+    try (PlanFollower follower =
+        new PlanFollower(config, state -> RecoveryPlan.of(state).steps().reversed())) {
+      follower.start();
+      follower.inject(ChangeState.ofPrice(NodeId.of(1), false));
+      follower.inject(new KillNode(NodeId.of(2), 0));
+      follower.inject(new KillNode(NodeId.of(3), 0));
+
+      assertThatThrownBy(follower::followToEnd)
+          .hasMessageStartingWith("Not true: the step is possible")
+          .hasMessageContaining("step: Repair n1");
+    }
+  }
+
+  private void followAll(int count, LongFunction<EngineKind> engines) {
+    String listed = System.getProperty("plan.seeds");
+    LongStream seeds =
+        listed == null
+            ? LongStream.range(FIRST_SEED, FIRST_SEED + count)
+            : Stream.of(listed.split(",", -1)).mapToLong(Long::parseLong);
+    try (ExecutorService pool =
+        Executors.newFixedThreadPool(Integer.getInteger("plan.atOnce", 3))) {
+      List<CompletableFuture<Optional<String>>> runs =
+          seeds
+              .mapToObj(
+                  seed ->
+                      CompletableFuture.supplyAsync(() -> follow(seed, engines.apply(seed)), pool))
+              .toList();
+      assertThat(runs.stream().flatMap(run -> run.join().stream()).toList()).isEmpty();
+    }
+  }
+
+  /** Returns what went wrong. */
+  private Optional<String> follow(long seed, EngineKind engine) {
+    Random random = new Random(new SplittableRandom(seed).nextLong());
+    boolean isOld = random.nextBoolean();
+    ClusterConfig config =
+        ClusterConfig.defaults(seed)
+            .withEngine(engine)
+            .withSize(random.nextInt(3) == 0 ? 3 : 5)
+            .withTolerance(random.nextBoolean() ? ToleranceLevel.LOW : ToleranceLevel.MEDIUM)
+            .withPolicy(
+                BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA))
+            .withDataDirectory(directory.resolve(engine + "-" + seed));
+    String name =
+        "seed %d, %s, %d nodes, %s, %s"
+            .formatted(
+                seed, engine, config.nodes().size(), config.tolerance(), isOld ? "old" : "young");
+    try (PlanFollower follower =
+        new PlanFollower(config, state -> RecoveryPlan.of(state).steps())) {
+      follower.start();
+      if (isOld) {
+        follower.age();
+      }
+      if (random.nextInt(4) == 0) {
+        follower.inject(new SetSwitch(SwitchName.AUTO_REPAIR, true));
+      }
+      FaultMixture mixture = new FaultMixture(random);
+      for (int left = 2 + random.nextInt(3); left > 0; ) {
+        if (mixture.draw(follower.state()).stream().filter(follower::inject).count() > 0) {
+          left--;
+          follower.letTimePass(random.nextInt(2_000));
+        }
+      }
+      follower.followToEnd();
+      LOG.warn("Passed: {}\n  {}", name, follower.story());
+      return Optional.empty();
+    } catch (AssertionError | RuntimeException e) {
+      LOG.warn("Failed: {}: {}", name, e.toString());
+      return Optional.of(name + ": " + e);
+    }
+  }
+}
