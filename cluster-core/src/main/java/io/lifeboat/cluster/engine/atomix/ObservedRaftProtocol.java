@@ -147,11 +147,13 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
 
   /**
    * The engine promotes a learner only if both name the same term for their configuration. After a
-   * change of leader they may differ for ever.
+   * change of leader they may differ for ever. The index stays, so that the engine refuses a late
+   * request of a process from before the learner was added.
    */
   private ReconfigureRequest withOwnConfiguration(ReconfigureRequest request) {
     Configuration used = components.context.getCluster().getConfiguration();
-    return new ReconfigureRequest(request.member(), 0, used == null ? 0 : used.term());
+    return new ReconfigureRequest(
+        request.member(), request.index(), used == null ? 0 : used.term());
   }
 
   private boolean isOwnPromotion(ReconfigureRequest request) {
@@ -327,11 +329,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
 
   @Override
   public void registerJoinHandler(Function<JoinRequest, CompletableFuture<JoinResponse>> handler) {
-    super.registerJoinHandler(
-        request ->
-            handlers.onConfigurationChange(
-                () -> handler.apply(request),
-                () -> JoinResponse.builder().withStatus(RaftResponse.Status.ERROR).build()));
+    super.registerJoinHandler(handlers::onJoin);
   }
 
   @Override

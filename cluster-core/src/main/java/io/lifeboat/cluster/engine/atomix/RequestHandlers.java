@@ -3,6 +3,8 @@ package io.lifeboat.cluster.engine.atomix;
 import com.google.common.base.Throwables;
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.RaftError;
+import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.AppendResponse;
 import io.atomix.protocols.raft.protocol.CommandResponse;
@@ -10,6 +12,8 @@ import io.atomix.protocols.raft.protocol.ConfigureRequest;
 import io.atomix.protocols.raft.protocol.ConfigureResponse;
 import io.atomix.protocols.raft.protocol.InstallRequest;
 import io.atomix.protocols.raft.protocol.InstallResponse;
+import io.atomix.protocols.raft.protocol.JoinRequest;
+import io.atomix.protocols.raft.protocol.JoinResponse;
 import io.atomix.protocols.raft.protocol.PollRequest;
 import io.atomix.protocols.raft.protocol.PollResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
@@ -155,6 +159,29 @@ record RequestHandlers(AtomixComponents node) {
         .transferTo(
             new NodeId(request.member().id()), () -> node.context.getRaftRole().onTransfer(request))
         .exceptionally(TransferRefusalCodec::encode);
+  }
+
+  /**
+   * A voter asks to join at every start, until it gets an answer. If it was removed meanwhile, the
+   * engine would add it as a voter again, and the vote would pass to the next node of that name.
+   */
+  CompletableFuture<JoinResponse> onJoin(JoinRequest request) {
+    JoinResponse refusal = JoinResponse.builder().withStatus(RaftResponse.Status.ERROR).build();
+    return onConfigurationChange(
+        () ->
+            node.thread.call(
+                () ->
+                    isRemovedVoter(request.member())
+                        ? CompletableFuture.completedFuture(refusal)
+                        : node.context.getRaftRole().onJoin(request)),
+        () -> refusal);
+  }
+
+  /** Only the leader can tell. The others forward the request. */
+  private boolean isRemovedVoter(RaftMember member) {
+    return member.getType() == RaftMember.Type.ACTIVE
+        && node.context.getRole() == RaftServer.Role.LEADER
+        && node.context.getCluster().getMember(member.memberId()) == null;
   }
 
   /** Handles a request to join, to leave or to vote, unless another change is in progress. */

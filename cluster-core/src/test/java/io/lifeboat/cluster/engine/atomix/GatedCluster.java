@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -91,6 +92,14 @@ final class GatedCluster implements AutoCloseable {
     network.refuseConnections(node);
     life(node).discard().join();
     start(node);
+  }
+
+  /** Kills a node, and opens it again with an empty directory. */
+  AtomixNode openEmpty(NodeId node) throws IOException {
+    network.refuseConnections(node);
+    life(node).discard().join();
+    Files.move(data.resolve(node.value()), Files.createTempDirectory(data, "old").resolve("files"));
+    return open(node);
   }
 
   AtomixNode life(NodeId node) {

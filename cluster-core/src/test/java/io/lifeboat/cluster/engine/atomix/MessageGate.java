@@ -2,6 +2,8 @@ package io.lifeboat.cluster.engine.atomix;
 
 import io.atomix.cluster.MemberId;
 import io.atomix.cluster.messaging.ClusterCommunicationService;
+import io.atomix.protocols.raft.partition.impl.RaftServerCommunicator;
+import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.lifeboat.cluster.model.NodeId;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -9,6 +11,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -45,6 +48,7 @@ final class MessageGate {
   private final Map<Route, Passage> passages = new ConcurrentHashMap<>();
   private volatile Passage usual = Passage.HOLD;
   private final List<Held> held = new CopyOnWriteArrayList<>();
+  private final Map<NodeId, ClusterCommunicationService> networks = new ConcurrentHashMap<>();
 
   /** Requests are delivered from now on, unless it was said of their route what becomes of them. */
   void passAllOthers() {
@@ -79,8 +83,17 @@ final class MessageGate {
         .orElseThrow();
   }
 
+  /** Sends past the gate, as a node that forwards another node's request late. */
+  RaftServerProtocol forwardedBy(NodeId node) {
+    return new RaftServerCommunicator(
+        RaftProtocolNamespace.PREFIX,
+        RaftProtocolNamespace.SERIALIZER,
+        Objects.requireNonNull(networks.get(node)));
+  }
+
   /** The gate as this node meets it. */
   ClusterCommunicationService before(NodeId self, ClusterCommunicationService network) {
+    networks.put(self, network);
     return (ClusterCommunicationService)
         Proxy.newProxyInstance(
             MessageGate.class.getClassLoader(),
