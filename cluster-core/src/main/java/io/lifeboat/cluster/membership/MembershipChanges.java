@@ -7,12 +7,14 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Futures;
+import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.NoSuchMemberException;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
@@ -43,6 +45,8 @@ public final class MembershipChanges {
   private static final long REMOVE_LIMIT_MS = 15_000;
   private static final long LEADER_LIMIT_MS = 5_000;
   private static final long LOOK_MS = 50;
+  private static final long START_LIMIT_MS = 60_000;
+  private static final CommandId EARLIER_RUN = new CommandId("earlier-run");
 
   private final ClusterContext context;
   private final NodeProcesses processes;
@@ -360,6 +364,40 @@ public final class MembershipChanges {
                     new Outcome.Ok(Explanation.FILES_NOT_DELETED.of(Outcomes.reasonOf(e))));
               }
             });
+  }
+
+  /**
+   * Retires the nodes whose removal was committed without an earlier run learning of it. Such a
+   * node starts as a voter, and the leader does not take it back. Call it before the nodes start.
+   */
+  public void finishEarlierRemovals() {
+    if (!context.engine.has(Engine.Capability.MEMBERSHIP) || context.config.engine().isExternal()) {
+      return;
+    }
+    for (NodeHandle handle : context.nodeHandles()) {
+      if (handle.tookPart()) {
+        var _ =
+            context
+                .waitUntil(() -> handle.report().role() != Role.INACTIVE, START_LIMIT_MS)
+                .thenRun(() -> retireIfRemovedVoter(handle));
+      }
+    }
+  }
+
+  /** A learner that is no member yet is still asking to be added. */
+  private void retireIfRemovedVoter(NodeHandle handle) {
+    Role role = handle.report().role();
+    if ((role == Role.FOLLOWER || role == Role.CANDIDATE) && !handle.isLeaving()) {
+      var _ =
+          unsettled
+              .isStillMember(handle.node())
+              .thenAccept(
+                  member -> {
+                    if (!member && !handle.isRemoved()) {
+                      retireNode(EARLIER_RUN, handle, new CompletableFuture<>());
+                    }
+                  });
+    }
   }
 
   /** Stores the list of members on disk, so that a later run starts the same nodes. */

@@ -104,6 +104,7 @@ final class ClusterComponents {
   final WriteAuditor auditor;
   final FaultLifecycle faults;
   final NodeProcesses processes;
+  final MembershipChanges membership;
   final NodeFactory nodes;
   final SecurityPolicy security;
   final DiskSpaceMonitor disks;
@@ -218,8 +219,7 @@ final class ClusterComponents {
     RollingRestart rollingRestart = new RollingRestart(context, processes);
     LinkFaults links = new LinkFaults(context, faults);
     LeadershipFaults leadership = new LeadershipFaults(context, faults, links);
-    MembershipChanges membership =
-        new MembershipChanges(context, processes, links::onEndpointAdded);
+    this.membership = new MembershipChanges(context, processes, links::onEndpointAdded);
     LoadFaults load = new LoadFaults(faults, workload, gateway);
     this.checksums = new RecordChecksumWriter(context);
     this.scans = new BackgroundScanner(context, findings, switchesOn::contains);

@@ -93,6 +93,7 @@ final class ClusterConductor implements AutoCloseable {
             all.completeExceptionally(e);
             return;
           }
+          components.membership.finishEarlierRemovals();
           CompletableFuture<?>[] starting =
               components.context.nodeHandles().stream()
                   .map(
