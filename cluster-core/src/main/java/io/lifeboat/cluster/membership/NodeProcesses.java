@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -82,19 +83,19 @@ public final class NodeProcesses implements ProcessControl {
             .flatMap(kind -> faults.faultsOn(handle.node(), kind).stream())
             .toList();
     kills.forEach(fault -> faults.markReverting(fault.id(), id));
-    CompletableFuture<Void> starting = start(handle, id);
+    CompletableFuture<Void> starting = start(handle, id).thenCompose(joined -> whenSettled(handle));
     kills.forEach(fault -> faults.endAfter(starting, fault.id(), id));
-    return starting
-        .thenCompose(joined -> whenSettled(handle))
-        .handle((done, error) -> error == null ? Outcome.Ok.PLAIN : Outcomes.ofStartFailure(error));
+    return starting.handle(
+        (done, error) -> error == null ? Outcome.Ok.PLAIN : Outcomes.ofStartFailure(error));
   }
 
+  /** If the process exits instead, this fails after the conductor has reported the exit. */
   private CompletableFuture<Void> whenSettled(NodeHandle handle) {
     CompletableFuture<Void> settled =
         handle.process() == null
             ? CompletableFuture.completedFuture(null)
             : handle.process().whenSettled();
-    return settled.isDone()
+    return settled.state() == Future.State.SUCCESS
         ? settled
         : settled.whenCompleteAsync((done, error) -> {}, context::run);
   }

@@ -16,6 +16,7 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Link;
@@ -381,6 +382,39 @@ class EtcdClusterTest {
       }
     }
     assertThat(failures).isNotEmpty().allMatch(detail -> detail.contains("tocommit"));
+  }
+
+  /** The member runs until the leader's first heartbeat is let through. */
+  @Test
+  @Tag("slow")
+  void killIsNotRevertedByStartWhoseMemberExits() {
+    start(CONFIG);
+    NodeId victim = FactWatch.otherThan(leader, 3);
+    carryOut(new NemesisCommand.KillNode(victim, 0));
+    carryOut(
+        new NemesisCommand.DisturbLinks(
+            Set.of(new Link(leader, victim)),
+            Set.of(MessageKind.HEARTBEAT, MessageKind.APPEND),
+            LinkEffect.CUT,
+            0));
+    List<String> empty =
+        List.of("--initial-cluster-state=existing", "--data-dir", victim + "-empty");
+
+    var start = cluster.submit(new OperatorCommand.StartWithFlags(victim, empty));
+    var outcome = start.outcome().toCompletableFuture();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> outcome.isDone() || facts.all(Fact.NodeStarted.class).size() > 3);
+    assertThat(outcome).isNotDone();
+    carryOut(new NemesisCommand.HealAll(""));
+
+    assertThat(outcome.join())
+        .isInstanceOfSatisfying(
+            Outcome.Fail.class, fail -> assertThat(fail.detail()).contains("tocommit"));
+    Fact.FaultChanged kill =
+        facts.await(
+            Fact.FaultChanged.class, f -> f.fault() == FaultKind.KILL && !f.phase().isActive());
+    assertThat(kill.phase()).isEqualTo(FaultPhase.FAILED);
   }
 
   @Test
