@@ -37,6 +37,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.cluster.scenario.ScenarioReport;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -155,6 +156,50 @@ class OraclesTest {
 
     add(new Fact.CommandCompleted(COMMAND, REFUSED));
     assertThat(found()).containsExactly(Kind.REFUSAL_HAD_EFFECT);
+  }
+
+  @Test
+  void startMayFailBecauseItsProcessExited() {
+    startN2(new OperatorCommand.StartNode(N2));
+    add(new Fact.NodeDied(N2, Phrase.EMPTY));
+    add(new Fact.CommandCompleted(COMMAND, REFUSED));
+    assertThat(found()).isEmpty();
+
+    add(COMMAND, new Fact.NodeStarted(N2, 0, 0));
+    assertThat(found()).containsExactly(Kind.REFUSAL_HAD_EFFECT);
+  }
+
+  @Test
+  void failedStartMustNotLeaveNodeRunning() {
+    add(new Fact.NodeDied(N2, Phrase.EMPTY));
+    startN2(new OperatorCommand.StartNode(N2));
+    add(new Fact.NodeDied(N3, Phrase.EMPTY));
+    add(new Fact.CommandCompleted(COMMAND, REFUSED));
+    add(new Fact.NodeDied(N2, Phrase.EMPTY));
+    assertThat(found()).containsExactly(Kind.REFUSAL_HAD_EFFECT);
+  }
+
+  @Test
+  void exitExcusesNoOtherChangeOfStart() {
+    add(new CommandId("c0"), fault(FaultKind.KILL, N2, FaultPhase.RUNNING));
+    startN2(new OperatorCommand.StartNode(N2));
+    add(COMMAND, fault(FaultKind.KILL, N2, FaultPhase.COMPLETED));
+    add(new Fact.NodeDied(N2, Phrase.EMPTY));
+    add(new Fact.CommandCompleted(COMMAND, REFUSED));
+    assertThat(found()).containsExactly(Kind.REFUSAL_HAD_EFFECT);
+  }
+
+  @Test
+  void exitExcusesNoOtherCommand() {
+    startN2(new OperatorCommand.AddNode(N2));
+    add(new Fact.NodeDied(N2, Phrase.EMPTY));
+    add(new Fact.CommandCompleted(COMMAND, REFUSED));
+    assertThat(found()).containsExactly(Kind.REFUSAL_HAD_EFFECT);
+  }
+
+  private void startN2(OperatorCommand command) {
+    add(new Fact.CommandRequested(COMMAND, command));
+    add(COMMAND, new Fact.NodeStarted(N2, 0, 0));
   }
 
   @Test
