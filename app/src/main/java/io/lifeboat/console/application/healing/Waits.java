@@ -10,8 +10,11 @@ import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
 import io.lifeboat.cluster.command.OperatorCommand.RollingRestart;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.HeadlineMsg;
@@ -33,6 +36,7 @@ final class Waits {
     return findPendingCommand(command, state)
         .or(() -> needsCalm || needsIdleNodes ? findRepair(state) : Optional.empty())
         .or(() -> needsCalm ? findUnsettledNodes(state) : Optional.empty())
+        .or(() -> findAutomaticRepair(command, state))
         .or(() -> findRefusal(command, state));
   }
 
@@ -71,6 +75,25 @@ final class Waits {
             node ->
                 PlanStep.waitFor(
                     Text.of(PlanMsg.WAIT_REPAIR, node), Text.of(HeadlineMsg.REPAIRING, node)));
+  }
+
+  /** The cluster repairs what it has found by itself, unless it has said that it cannot. */
+  private static Optional<PlanStep> findAutomaticRepair(Command command, ConsoleState state) {
+    if (!(command instanceof RebuildNode(NodeId node))
+        || !state.switchesOn().contains(SwitchName.AUTO_REPAIR)) {
+      return Optional.empty();
+    }
+    DetectionState detection = state.detection();
+    NodeStatus status = state.cluster().node(node).status();
+    DetectionState.RepairState last = detection.repairs().get(node);
+    boolean isDue =
+        (status == NodeStatus.QUARANTINED
+                || (status == NodeStatus.RUNNING && detection.isDamaged(node)))
+            && !detection.waits().containsKey(node)
+            && (last == null || !last.isOutstanding());
+    return Optional.of(
+            PlanStep.waitFor(Text.of(PlanMsg.WAIT_REPAIR, node), Text.of(PlanMsg.SIGN_AUTOMATIC)))
+        .filter(_ -> isDue);
   }
 
   private static Optional<PlanStep> findUnsettledNodes(ConsoleState state) {

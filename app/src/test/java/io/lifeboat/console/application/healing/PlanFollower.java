@@ -5,10 +5,12 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.OperatorCommand.CompactLog;
 import io.lifeboat.cluster.command.OperatorCommand.LocalRead;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -124,7 +126,9 @@ final class PlanFollower implements AutoCloseable {
     long sinceMicros = state().nowMicros();
     if (run(command) instanceof Outcome.Fail refusal) {
       story.add("refused: " + refusal.detail());
-      if (find(PlanMsg.MAY_RETURN, step.benefit()).isEmpty() && !isOvertaken(sinceMicros)) {
+      if (command instanceof RebuildNode && state().switchesOn().contains(SwitchName.AUTO_REPAIR)) {
+        require("an automatic repair came first", () -> isOvertaken(sinceMicros));
+      } else if (find(PlanMsg.MAY_RETURN, step.benefit()).isEmpty()) {
         throw failure("the step is possible");
       }
       return;

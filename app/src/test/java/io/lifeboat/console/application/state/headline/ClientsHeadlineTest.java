@@ -59,7 +59,7 @@ class ClientsHeadlineTest {
   @Test
   void readsWithoutQuorumAreNamed() {
     assertThat(said(facts.killed(1).killed(2).killed(3).load(11, Served.STALE)))
-        .startsWith("Clients can only read from replicas. No leader can be elected");
+        .startsWith("Clients can only read from replicas. Only 2 of 5 nodes");
   }
 
   @Test

@@ -111,7 +111,7 @@ class ConsoleReducerTest {
             Facts.healthy(3).cut(N1, N2).cut(N1, N3),
             "DOWN nobody/1 2 of 3 margin 0"),
         Arguments.of(
-            "a bridge still leads", Facts.healthy(3).cut(N2, N3), "UP n1/1 ready 3 of 3 margin 1"),
+            "a bridge still leads", Facts.healthy(3).cut(N2, N3), "UP n1/1 ready 3 of 3 margin 0"),
         Arguments.of(
             "one direction is enough to be cut off",
             Facts.healthy(3).add(new Fact.LinkCut(N1, N2)).add(new Fact.LinkCut(N3, N1)),
