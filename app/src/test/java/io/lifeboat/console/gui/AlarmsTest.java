@@ -76,7 +76,7 @@ class AlarmsTest extends GuiTest {
     String title =
         onFx(
             () -> {
-              ((Region) find("alarm-banner")).setMaxWidth(420);
+              ((Region) find("alarm-banner")).setMaxWidth(320);
               stage().getScene().getRoot().layout();
               return textOf("banner-title");
             });
@@ -137,6 +137,7 @@ class AlarmsTest extends GuiTest {
     await(
         "guidance",
         () -> textOf("alarm-detail-guidance").startsWith("Do not read from this node."));
+    reveal("alarm-detail-open-display");
     click("alarm-detail-open-display");
 
     await("the node", () -> textOf("face-name").equals("n1"));

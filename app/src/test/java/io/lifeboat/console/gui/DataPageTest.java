@@ -248,6 +248,7 @@ class DataPageTest extends GuiTest {
     click("show-alarms");
     focus("alarm-rows");
     press(KeyCode.DOWN);
+    reveal("alarm-detail-open-display");
     click("alarm-detail-open-display");
 
     await("the damaged node", () -> textOf("files-n2").equals("Damaged"));

@@ -41,7 +41,6 @@ class PlanWindowTest extends GuiTest {
 
   private void take(String step) {
     await(step, () -> textOf("plan-name-1").equals(step));
-    hover("status-state");
     await(
         "its button",
         () -> step.startsWith(textOf("plan-action")) && !find("plan-action").isDisabled());
@@ -97,7 +96,7 @@ class PlanWindowTest extends GuiTest {
     assertThat(state().commands()).noneMatch(each -> each.command() instanceof RecoverQuorum);
     click("recover-confirm");
     take("Add n2");
-    take("Add n3");
+    click("heal-all");
     await("the end", () -> isThere("plan-nothing") && state().service().margin() == 1);
   }
 

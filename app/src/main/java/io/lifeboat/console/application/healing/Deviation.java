@@ -40,7 +40,8 @@ record Deviation(Kind kind, String what, Command command) {
     SWITCH,
     LEVEL,
     DAMAGE,
-    DIFFERENCE
+    DIFFERENCE,
+    MISSING
   }
 
   /** Whether both concern the same thing. The command may differ in a name or a reason. */
@@ -90,6 +91,9 @@ record Deviation(Kind kind, String what, Command command) {
     if (all.stream().noneMatch(each -> each.kind == Kind.DAMAGE)
         && (state.detection().difference() != null || state.hasDifferentDigests())) {
       all.add(new Deviation(Kind.DIFFERENCE, "", new OperatorCommand.CompareReplicas()));
+    }
+    for (NodeId node : MissingMembers.of(state)) {
+      all.add(new Deviation(Kind.MISSING, node.toString(), new OperatorCommand.AddNode(node)));
     }
     return all;
   }

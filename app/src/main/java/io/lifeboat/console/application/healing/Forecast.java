@@ -128,26 +128,36 @@ record Forecast(ConsoleState state, List<Remedy> open, List<NodeId> damaged) {
   }
 
   /**
-   * Few remedies that reach a goal together: one if that is enough, and otherwise a set from which
-   * none can be left out. Empty if all together do not reach it.
+   * Few remedies that reach a goal together: those without which it fails and one more, if that is
+   * enough, or else a set from which none can be left out. Empty if all together do not reach it.
    */
   Optional<List<Remedy>> findRemedies(Predicate<Forecast> goal) {
     if (goal.test(this)) {
       return Optional.of(List.of());
     }
-    for (Remedy one : open) {
-      if (goal.test(after(List.of(one)))) {
-        return Optional.of(List.of(one));
-      }
-    }
     if (!goal.test(after(open))) {
       return Optional.empty();
     }
+    List<Remedy> essential =
+        open.stream().filter(each -> !goal.test(after(without(open, each)))).toList();
+    if (goal.test(after(essential))) {
+      return Optional.of(essential);
+    }
+    for (Remedy one : open) {
+      if (goal.test(after(essential).after(List.of(one)))) {
+        return Optional.of(
+            open.stream().filter(each -> each.equals(one) || essential.contains(each)).toList());
+      }
+    }
     List<Remedy> needed = open;
     for (Remedy spare : open.reversed()) {
-      List<Remedy> others = needed.stream().filter(each -> !each.equals(spare)).toList();
+      List<Remedy> others = without(needed, spare);
       needed = goal.test(after(others)) ? others : needed;
     }
     return Optional.of(needed);
+  }
+
+  private static List<Remedy> without(List<Remedy> remedies, Remedy one) {
+    return remedies.stream().filter(each -> !each.equals(one)).toList();
   }
 }

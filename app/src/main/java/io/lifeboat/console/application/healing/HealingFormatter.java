@@ -29,6 +29,7 @@ final class HealingFormatter {
     addIfPresent(Kind.CERTIFICATES, HealingMsg.DO_RENEW, all, parts);
     addForEachNode(Kind.DOWN, HealingMsg.DO_START, all, parts);
     addForEachNode(Kind.DAMAGE, HealingMsg.DO_REBUILD, all, parts);
+    addForEachNode(Kind.MISSING, HealingMsg.DO_ADD, all, parts);
     if (!has(Kind.DAMAGE, all)) {
       addIfPresent(Kind.DIFFERENCE, HealingMsg.DO_COMPARE, all, parts);
     }
@@ -61,6 +62,7 @@ final class HealingFormatter {
     addIfPresent(Kind.CERTIFICATES, HealingMsg.LEFT_CERTIFICATES, all, parts);
     addForEachNode(Kind.DOWN, HealingMsg.LEFT_DOWN, all, parts);
     addForEachNode(Kind.DAMAGE, HealingMsg.LEFT_DAMAGE, all, parts);
+    addForEachNode(Kind.MISSING, HealingMsg.LEFT_MISSING, all, parts);
     addIfPresent(Kind.DIFFERENCE, HealingMsg.LEFT_DIFFERENCE, all, parts);
     addIfPresent(Kind.SWITCH, HealingMsg.LEFT_SWITCHES, all, parts);
     addIfPresent(Kind.LEVEL, HealingMsg.LEFT_LEVEL, all, parts);

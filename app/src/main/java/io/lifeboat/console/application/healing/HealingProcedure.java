@@ -138,11 +138,11 @@ public final class HealingProcedure {
     return all.stream().anyMatch(one::isSame);
   }
 
-  /** Damaged nodes are rebuilt one at a time, because each is unavailable during its rebuild. */
+  /** Nodes are rebuilt or added one at a time, because each changes the members. */
   private List<Command> commandsFor(List<Deviation> open, ConsoleState state) {
     List<Command> commands = new ArrayList<>();
     for (Deviation each : open) {
-      boolean alone = each.kind() == Kind.DAMAGE;
+      boolean alone = each.kind() == Kind.DAMAGE || each.kind() == Kind.MISSING;
       if (alone && open.stream().anyMatch(other -> contains(given, other))) {
         break;
       }

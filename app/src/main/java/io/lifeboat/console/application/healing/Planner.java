@@ -5,23 +5,18 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.AddNode;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
-import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.command.SurvivorPreview;
-import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.headline.OutageReason;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.reducer.ServiceJudge;
-import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -29,7 +24,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Puts the steps back to health in a safe order: service first, then data, then margin. */
 final class Planner {
@@ -146,50 +140,26 @@ final class Planner {
 
   private void restoreMargin() {
     apply(forecast.open());
-    for (NodeId node : findMissingMembers()) {
+    for (NodeId node : MissingMembers.of(state)) {
       add(new AddNode(node), Text.of(PlanMsg.JOINS, node), Text.of(PlanMsg.SIGN_MISSING, node));
     }
   }
 
-  /** The nodes that a failed repair or a recovery has left outside, unless others have joined. */
-  private List<NodeId> findMissingMembers() {
-    Set<NodeId> beforeRecovery =
-        state.events().reversed().stream()
-            .filter(event -> event.explanation().key() == DetectionMsg.QUORUM_RECOVERED_WHY)
-            .findFirst()
-            .filter(event -> !hasRemovedSince(event.atMicros()))
-            .map(ClusterEvent::nodes)
-            .orElse(Set.of());
-    List<NodeId> outside =
-        state.nodes().stream()
-            .filter(node -> node.status() == NodeStatus.REMOVED)
-            .map(ObservedNode::node)
-            .filter(node -> !state.isUnderRepair(node) && !state.members().isAdding(node))
-            .toList();
-    int lacking = Math.max(0, beforeRecovery.size() - state.cluster().presentNodes().size());
-    return Stream.concat(
-            outside.stream().filter(node -> !state.hasLeft(node)),
-            outside.stream().filter(beforeRecovery::contains).limit(lacking))
-        .distinct()
-        .toList();
-  }
-
-  private boolean hasRemovedSince(long micros) {
-    return state.commands().stream()
-        .anyMatch(
-            asked -> asked.requestedAtMicros() > micros && asked.command() instanceof RemoveNode);
-  }
-
   // Steps
 
-  /** Takes first the remedy after which most nodes can work together. */
+  /** With a quorum, what hits the clients comes first. Otherwise it is what brings most nodes. */
   private void apply(List<Remedy> remedies) {
     List<Remedy> left = new ArrayList<>(remedies);
     while (!left.isEmpty()) {
+      boolean hasQuorum = forecast.expected().hasQuorum();
       Remedy best =
           left.stream()
               .filter(each -> left.stream().noneMatch(each::needs))
-              .max(Comparator.comparingInt(each -> forecast.after(List.of(each)).availableCount()))
+              .max(
+                  Comparator.comparing(
+                          (Remedy each) ->
+                              hasQuorum && each.cause() == Remedy.Cause.DISTURBS_SERVICE)
+                      .thenComparingInt(each -> forecast.after(List.of(each)).availableCount()))
               .orElseThrow();
       Forecast next = forecast.after(List.of(best));
       add(best.command(), describeBenefit(best, next), best.evidence());
@@ -242,7 +212,8 @@ final class Planner {
       case STOPS_NODES -> Text.of(PlanMsg.RUNS, Wording.of(remedy.nodes()));
       case DISTURBS_LINKS -> Text.of(PlanMsg.LINKS_FREED);
       case DISTURBS_SERVICE -> Text.of(PlanMsg.SERVICE_FREED);
-      case DISTURBS_NODES, OTHER -> Text.of(PlanMsg.FAULT_ENDS);
+      case DISTURBS_NODES -> Text.of(PlanMsg.NODE_FREED, Wording.of(remedy.nodes()));
+      case OTHER -> Text.of(PlanMsg.FAULT_ENDS);
     };
   }
 }

@@ -6,7 +6,9 @@ import io.lifeboat.cluster.command.SwitchCommand.ActivatePolicy;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.headline.OutageReason;
+import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -78,6 +80,21 @@ public record RecoveryPlan(@Nullable Text reason, List<PlanStep> steps) {
     if (symptoms.isEmpty() || state.run().isStarting()) {
       return Optional.empty();
     }
+    // A broken property is a finding about the past, so neither waiting nor a command ends it.
+    List<AlarmLine> violations =
+        Symptoms.activeAlarms(state)
+            .filter(alarm -> alarm.key().kind() == AlarmKind.SAFETY_BROKEN)
+            .toList();
+    if (violations.size() == symptoms.size()) {
+      Text sign = Text.of(HeadlineMsg.PROBLEM, violations.getFirst().title());
+      return Optional.of(
+          new PlanStep(
+              Text.of(PlanMsg.NOTHING_LEFT),
+              null,
+              Text.of(PlanMsg.FINDING_STAYS),
+              sign,
+              List.of()));
+    }
     Text evidence = Text.of(PlanMsg.SIGN_SYMPTOMS, symptoms);
     PlanStep wait = PlanStep.waitFor(Text.of(PlanMsg.WAIT_SETTLE), evidence);
     if (hasChangedRecently(state)) {
@@ -89,7 +106,10 @@ public record RecoveryPlan(@Nullable Text reason, List<PlanStep> steps) {
             () ->
                 Symptoms.activeAlarms(state)
                     .filter(alarm -> !alarm.clearing())
-                    .filter(alarm -> alarm.key().kind() != AlarmKind.LEADER_FLAPPING)
+                    .filter(
+                        alarm ->
+                            alarm.key().kind() != AlarmKind.LEADER_FLAPPING
+                                && !violations.contains(alarm))
                     .findFirst()
                     .map(alarm -> PlanStep.of(alarm, state)))
         .or(() -> Optional.of(wait));

@@ -9,10 +9,12 @@ import io.lifeboat.cluster.command.NemesisCommand.RejoinNode;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.command.NemesisCommand.UnfreezeNode;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.command.AffectedLinks;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
@@ -47,7 +49,7 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
     DISTURBS_LINKS,
     /** Clients may suffer, however well the nodes work. */
     DISTURBS_SERVICE,
-    /** Clients do not suffer from it now. */
+    /** Clients are served in spite of it. */
     OTHER
   }
 
@@ -62,7 +64,7 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
   private static Stream<Remedy> of(Deviation deviation, ConsoleState state) {
     Command command = deviation.command();
     return switch (deviation.kind()) {
-      case LOCK, DAMAGE, DIFFERENCE -> Stream.empty();
+      case LOCK, DAMAGE, DIFFERENCE, MISSING -> Stream.empty();
       case FAULTS -> ofFaults(state);
       case SILENT -> {
         NodeId node = new NodeId(deviation.what());
@@ -86,10 +88,22 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
             command instanceof ForceSwitch c
                 ? Text.of(PlanMsg.SIGN_SWITCH, DegradationFormatter.of(c.name()))
                 : Text.of(PlanMsg.SIGN_LEVEL);
-        Cause cause = state.degradation().isDegraded() ? Cause.DISTURBS_SERVICE : Cause.OTHER;
+        Cause cause = refusesUsualRequests(command, state) ? Cause.DISTURBS_SERVICE : Cause.OTHER;
         yield Stream.of(new Remedy(command, cause, Set.of(), Set.of(), sign));
       }
     };
+  }
+
+  /** The other switches only make the service worse. */
+  private static boolean refusesUsualRequests(Command release, ConsoleState state) {
+    return release instanceof ForceSwitch c
+        ? (c.name() == DegradeSwitch.READ_ONLY || c.name() == DegradeSwitch.SHED_NORMAL)
+            && state
+                .degradation()
+                .switchOf(c.name())
+                .filter(it -> it.position() == SwitchPosition.FORCED_ON)
+                .isPresent()
+        : state.degradation().isDegraded();
   }
 
   private static Remedy toRun(Command command, NodeId node, Text evidence) {

@@ -51,6 +51,7 @@ final class PlanFollower implements AutoCloseable {
   private final List<String> acknowledged = new ArrayList<>();
   private final List<String> story = new ArrayList<>();
   private int keyCount;
+  private boolean hasAnnouncedLoss;
 
   PlanFollower(ClusterConfig config, Function<ConsoleState, List<PlanStep>> adviser) {
     this.adviser = adviser;
@@ -115,9 +116,19 @@ final class PlanFollower implements AutoCloseable {
         () -> {
           List<PlanStep> steps = seen.updateAndGet(_ -> adviser.apply(state()));
           steps.forEach(PlanFollower::describe);
-          return steps.isEmpty() || steps.getFirst().command() != null;
+          return steps.isEmpty()
+              || steps.getFirst().command() != null
+              || isAfterAnnouncedLoss(steps.getFirst());
         });
-    return Objects.requireNonNull(seen.get()).stream().findFirst().orElse(null);
+    return Objects.requireNonNull(seen.get()).stream()
+        .findFirst()
+        .filter(step -> step.command() != null)
+        .orElse(null);
+  }
+
+  /** Only a loss that a step has announced may leave a finding. */
+  private boolean isAfterAnnouncedLoss(PlanStep step) {
+    return hasAnnouncedLoss && step.name().key() == PlanMsg.NOTHING_LEFT;
   }
 
   private void take(PlanStep step) {
@@ -137,6 +148,7 @@ final class PlanFollower implements AutoCloseable {
     if (Stream.of(CommandMsg.PREVIEW_RECOVER_LOSES, CommandMsg.PREVIEW_RECOVER_MAY_LOSE)
         .anyMatch(loss -> find(loss, benefit).isPresent())) {
       acknowledged.clear();
+      hasAnnouncedLoss = true;
     }
     if (step.losesData()
         || Stream.of(PlanMsg.SERVES, PlanMsg.MAJORITY_SERVES)

@@ -104,6 +104,33 @@ class RecoveryPlanTest {
   }
 
   @Test
+  void oneRemedyForQuorumIsPreferredToTwoAlsoUnderOverload() {
+    Facts facts = partitioned(Facts.healthy(5), Set.of(N1, N2), Set.of(N3, N4, N5));
+    facts.killed(4).killed(5).fault("f1", FaultKind.OVERLOAD, 1, FaultPhase.VERIFIED, null);
+
+    assertThat(names(facts))
+        .containsExactly("End partition", "End overload", "Start n4", "Start n5");
+  }
+
+  @Test
+  void overloadEndsBeforeFollowersSlowDisk() {
+    Facts facts =
+        Facts.healthy(5)
+            .fault("f1", FaultKind.SLOW_DISK, 2, FaultPhase.VERIFIED, null)
+            .fault("f2", FaultKind.OVERLOAD, 1, FaultPhase.VERIFIED, null);
+
+    assertThat(names(facts).getFirst()).isEqualTo("End overload");
+  }
+
+  @Test
+  void brokenSafetyPropertyIsNotWaitedFor() {
+    Facts facts = Facts.healthy(3).ready(2, 1).pause(1_000).levels(1, 1, 1, 6);
+
+    assertThat(facts.state().safety().hasViolation()).isTrue();
+    assertThat(names(facts)).containsExactly("Nothing is left to repair");
+  }
+
+  @Test
   void dataComesBeforeMarginIfOthersAreMajority() {
     Facts facts = damaged(Facts.healthy(5).killed(2), FaultKind.FILES, 3);
 

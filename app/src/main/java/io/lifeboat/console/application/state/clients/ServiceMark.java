@@ -4,6 +4,7 @@ import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.SwitchPosition;
@@ -92,9 +93,17 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
     boolean pages = state.ledger().hidden() && !state.ledger().isInPlannedChange();
     Text label = Text.of(pages ? ClientsMsg.MARK_PAGED : ClientsMsg.MARK_ALARM);
     List<ServiceMark> marks = new ArrayList<>();
+    // A slow start may raise an alarm before the drill has begun.
+    long begun =
+        state.commands().stream()
+            .filter(each -> pages && each.command() instanceof LogbookCommand.BeginDrill)
+            .mapToLong(LoggedCommand::requestedAtMicros)
+            .max()
+            .orElse(0);
     long burstEnd = Long.MIN_VALUE;
     for (AlarmTransition each : state.alarms().history()) {
       if (each.reason() == AlarmTransition.Reason.RAISED
+          && each.atMicros() >= begun
           && (!state.ledger().hidden()
               || state.run().deployment().external().isPage(each.alarm().kind()))) {
         if (each.atMicros() > burstEnd) {

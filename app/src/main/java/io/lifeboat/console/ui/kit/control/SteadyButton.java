@@ -29,7 +29,17 @@ public final class SteadyButton extends StackPane {
   public record Offer(
       String id, Object identity, String name, String line, boolean possible, Runnable run) {}
 
+  private final boolean waitsForPointer;
+
   public SteadyButton() {
+    this(true);
+  }
+
+  /**
+   * @param waitsForPointer false where a list next to it shows that the next action has come
+   */
+  public SteadyButton(boolean waitsForPointer) {
+    this.waitsForPointer = waitsForPointer;
     getChildren().add(button);
     button.setVisible(false);
     hoverProperty().subscribe(this::update);
@@ -48,7 +58,7 @@ public final class SteadyButton extends StackPane {
     if (before != null && (next == null || !next.identity.equals(before.identity))) {
       // Disabling also takes the focus away, so that Enter cannot trigger the next action.
       button.show(before.name, before.line, false);
-      if (isHover() || afterPress.getStatus() == Animation.Status.RUNNING) {
+      if ((waitsForPointer && isHover()) || afterPress.getStatus() == Animation.Status.RUNNING) {
         return;
       }
     }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.pages.cluster;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.VoteRound;
@@ -70,6 +71,7 @@ final class ElectionLayer extends Group {
       for (ObservedNode node : state.nodes()) {
         VoteRound running = state.elections().roundOf(node.node());
         Optional.ofNullable(running)
+            .filter(_ -> node.status() != NodeStatus.FROZEN)
             .or(() -> lastRoundOf(node.node(), state).filter(round -> node.canParticipate()))
             .ifPresent(rounds::add);
       }

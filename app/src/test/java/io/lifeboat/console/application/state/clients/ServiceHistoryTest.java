@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
@@ -19,6 +20,7 @@ import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRun;
@@ -87,6 +89,19 @@ class ServiceHistoryTest {
       }
     }
     assertThat(ServiceFigures.of(facts.state())).isEqualTo(new ServiceFigures(40, 4_100, 360));
+  }
+
+  @Test
+  void alarmBeforeDrillIsNoPage() {
+    Facts facts = Facts.healthy(3).killed(1).killed(2).pause(5_000).levels(3, 1, 1, 6).pause(1_000);
+    facts.requested("c1", new LogbookCommand.BeginDrill("a-drill", 1, "{}"));
+    ConsoleReducer trainee = ConsoleReducer.ofTrainee();
+    for (FactRecord record : facts.records()) {
+      trainee = trainee.next(record);
+    }
+
+    assertThat(trainee.state().alarms().history()).isNotEmpty();
+    assertThat(labels(trainee.state())).doesNotContain("You were paged");
   }
 
   @Test
