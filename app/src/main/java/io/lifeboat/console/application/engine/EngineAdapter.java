@@ -2,6 +2,7 @@ package io.lifeboat.console.application.engine;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
@@ -46,6 +47,14 @@ public interface EngineAdapter {
 
   /** The lines for a POSIX shell that end an alarm for which the console has no command. */
   default List<String> terminalLines(AlarmKind alarm, ConsoleState state) {
+    return List.of();
+  }
+
+  /**
+   * The lines for a POSIX shell that make a survivor a cluster of one; none if the console has a
+   * command for that, or the engine cannot do it.
+   */
+  default List<String> recoveryLines(NodeId survivor, ConsoleState state) {
     return List.of();
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.etcd;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.engine.ShellEnvironment;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -63,6 +64,11 @@ public final class EtcdAdapter implements EngineAdapter {
   @Override
   public List<String> terminalLines(AlarmKind alarm, ConsoleState state) {
     return forInstalledVersion(EtcdctlCommands.of(alarm), state);
+  }
+
+  @Override
+  public List<String> recoveryLines(NodeId survivor, ConsoleState state) {
+    return EtcdctlCommands.toRecover(survivor, state);
   }
 
   @Override

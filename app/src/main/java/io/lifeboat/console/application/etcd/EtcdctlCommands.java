@@ -3,12 +3,14 @@ package io.lifeboat.console.application.etcd;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.keyvalue.RecordedValue;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,12 +52,7 @@ public final class EtcdctlCommands {
           Stream.concat(add(c.with(), etcd).stream(), Stream.of(remove(c.node(), etcd))).toList();
       case OperatorCommand.RebuildNode c ->
           Stream.concat(
-                  Stream.of(
-                      remove(c.node(), etcd),
-                      "rm -r $LIFEBOAT_DATA/"
-                          + etcd.settingsOf(c.node())
-                              .map(MemberSettings::folder)
-                              .orElse(c.node().value())),
+                  Stream.of(remove(c.node(), etcd), "rm -r " + folder(c.node(), etcd)),
                   add(c.node(), etcd).stream())
               .toList();
       case OperatorCommand.CompareReplicas _ -> List.of(ETCDCTL + "endpoint hashkv --rev REVISION");
@@ -75,6 +72,28 @@ public final class EtcdctlCommands {
                   + quote(c.key()));
       default -> List.of();
     };
+  }
+
+  /** The others' files are set aside, because they would keep them from joining again. */
+  static List<String> toRecover(NodeId survivor, ConsoleState state) {
+    ExternalState etcd = state.run().deployment().external();
+    ClusterState cluster = state.cluster();
+    List<String> lines = new ArrayList<>();
+    for (NodeId node : cluster.presentNodes()) {
+      if (cluster.node(node).isAlive()) {
+        lines.add(member("stop", node));
+      }
+      if (!node.equals(survivor) && !cluster.damage().filesOf(node).isDiskEmpty()) {
+        lines.add("mv " + folder(node, etcd) + " " + folder(node, etcd) + ".old");
+      }
+    }
+    lines.add(member("start", survivor) + " --force-new-cluster");
+    return lines;
+  }
+
+  private static String folder(NodeId node, ExternalState etcd) {
+    return "$LIFEBOAT_DATA/"
+        + etcd.settingsOf(node).map(MemberSettings::folder).orElse(node.value());
   }
 
   /** The lines that end one of etcd's own alarms. */

@@ -4,7 +4,6 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand.CompareReplicas;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
-import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
 import io.lifeboat.cluster.command.OperatorCommand.RepairRecords;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
@@ -121,7 +120,7 @@ final class DamagedCopies {
         .findFirst();
   }
 
-  private static boolean isOffered(Command command, ConsoleState state) {
+  static boolean isOffered(Command command, ConsoleState state) {
     return NotOffered.by(state.run().engine(), state.run().deployment().placement(), command)
         .isEmpty();
   }
@@ -135,11 +134,11 @@ final class DamagedCopies {
                     && asked.outcome() != null);
   }
 
-  /** The member with intact files that has most of the committed log, if the engine can recover. */
+  /** The member with intact files that has most of the committed log. */
   static Optional<NodeId> findSurvivor(ConsoleState state) {
     return state.members().voters().stream()
         .sorted()
-        .filter(node -> !hasDamagedFiles(node, state) && isOffered(new RecoverQuorum(node), state))
+        .filter(node -> !hasDamagedFiles(node, state))
         .max(Comparator.comparingLong(node -> SurvivorPreview.validIndex(node, state)));
   }
 }

@@ -7,25 +7,27 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.DetectionMsg;
+import io.lifeboat.console.application.text.EtcdMsg;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The nodes that a failed repair or a recovery has left outside, unless others have joined. */
 final class MissingMembers {
+  private static final Set<MessageKey> RECOVERIES =
+      Set.of(DetectionMsg.QUORUM_RECOVERED_WHY, EtcdMsg.HISTORY_RESTARTED_WHY);
+  private static final long LEAVING_MICROS = 30_000_000;
+
   private MissingMembers() {}
 
   static List<NodeId> of(ConsoleState state) {
     if (state.cluster().presentNodes().size() == state.nodes().size()) {
       return List.of();
     }
-    Set<NodeId> beforeRecovery =
-        state.events().reversed().stream()
-            .filter(event -> event.explanation().key() == DetectionMsg.QUORUM_RECOVERED_WHY)
-            .findFirst()
-            .filter(event -> !hasRemovedSince(event.atMicros(), state))
-            .map(ClusterEvent::nodes)
-            .orElse(Set.of());
+    Set<NodeId> beforeRecovery = findMembersBeforeRecovery(state);
     List<NodeId> outside =
         state.nodes().stream()
             .filter(node -> node.status() == NodeStatus.REMOVED)
@@ -38,6 +40,26 @@ final class MissingMembers {
             outside.stream().filter(beforeRecovery::contains).limit(lacking))
         .distinct()
         .toList();
+  }
+
+  /** An external engine's recovery names only the survivor. The others are then seen to leave. */
+  private static Set<NodeId> findMembersBeforeRecovery(ConsoleState state) {
+    ClusterEvent recovery =
+        state.events().reversed().stream()
+            .filter(event -> RECOVERIES.contains(event.explanation().key()))
+            .findFirst()
+            .filter(event -> !hasRemovedSince(event.atMicros(), state))
+            .orElse(null);
+    if (recovery == null) {
+      return Set.of();
+    }
+    Set<NodeId> members = new HashSet<>(recovery.nodes());
+    state.events().reversed().stream()
+        .takeWhile(event -> event.sequence() > recovery.sequence())
+        .filter(event -> event.atMicros() < recovery.atMicros() + LEAVING_MICROS)
+        .filter(event -> event.title().key() == FactsMsg.NODE_REMOVED)
+        .forEach(event -> members.addAll(event.nodes()));
+    return members;
   }
 
   private static boolean hasRemovedSince(long micros, ConsoleState state) {

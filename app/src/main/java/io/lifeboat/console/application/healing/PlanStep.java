@@ -64,7 +64,9 @@ public record PlanStep(
 
   /** Whether it gives up data, or may. A new cluster has only what is in a backup. */
   public boolean losesData() {
-    return command == null ? name.key() == PlanMsg.NEW_CLUSTER : DataLoss.replacesData(command);
+    return command == null
+        ? name.key() == PlanMsg.NEW_CLUSTER || name.key() == PlanMsg.RECOVER_BY_HAND
+        : DataLoss.replacesData(command);
   }
 
   /** The name, or a shorter one for a button. */

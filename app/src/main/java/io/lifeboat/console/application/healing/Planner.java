@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.command.SurvivorPreview;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
@@ -76,22 +77,34 @@ final class Planner {
     }
     Text evidence =
         Text.of(PlanMsg.SIGN_MAJORITY_DAMAGED, forecast.damaged().stream().sorted().toList());
-    NodeId survivor = DamagedCopies.findSurvivor(state).orElse(null);
-    if (survivor == null) {
-      steps.add(
-          new PlanStep(
-              Text.of(PlanMsg.NEW_CLUSTER),
-              null,
-              Text.of(PlanMsg.NO_WAY_BACK),
-              evidence,
-              List.of()));
-    } else {
-      add(
-          new RecoverQuorum(survivor),
-          Wording.joinSentences(
-              Text.of(PlanMsg.ONLY_WAY, survivor), SurvivorPreview.describeLoss(survivor, state)),
-          evidence);
+    steps.add(
+        DamagedCopies.findSurvivor(state)
+            .flatMap(survivor -> recoverFrom(survivor, evidence))
+            .orElseGet(
+                () ->
+                    new PlanStep(
+                        Text.of(PlanMsg.NEW_CLUSTER),
+                        null,
+                        Text.of(PlanMsg.NO_WAY_BACK),
+                        evidence,
+                        List.of())));
+  }
+
+  /** Empty if the engine cannot go on with one node. */
+  private Optional<PlanStep> recoverFrom(NodeId survivor, Text evidence) {
+    Command recover = new RecoverQuorum(survivor);
+    Text benefit =
+        Wording.joinSentences(
+            Text.of(PlanMsg.ONLY_WAY, survivor), SurvivorPreview.describeLoss(survivor, state));
+    if (DamagedCopies.isOffered(recover, state)) {
+      return Optional.of(PlanStep.of(recover, benefit, evidence, state));
     }
+    return Optional.of(EngineAdapters.of(state).recoveryLines(survivor, state))
+        .filter(lines -> !lines.isEmpty())
+        .map(
+            lines ->
+                new PlanStep(
+                    Text.of(PlanMsg.RECOVER_BY_HAND, survivor), null, benefit, evidence, lines));
   }
 
   // Data

@@ -1,12 +1,17 @@
 package io.lifeboat.console.application.healing;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
+import io.lifeboat.cluster.command.NemesisCommand.WipeDisk;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.OperatorCommand.CompactLog;
 import io.lifeboat.cluster.command.OperatorCommand.LocalRead;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
+import io.lifeboat.cluster.command.OperatorCommand.StartWithFlags;
+import io.lifeboat.cluster.command.OperatorCommand.StopNode;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.model.NodeId;
@@ -23,11 +28,15 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.Text;
+import java.io.File;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -50,6 +59,7 @@ final class PlanFollower implements AutoCloseable {
   private final Function<ConsoleState, List<PlanStep>> adviser;
   private final List<String> acknowledged = new ArrayList<>();
   private final List<String> story = new ArrayList<>();
+  private final Set<NodeId> spoiled = new HashSet<>();
   private int keyCount;
   private boolean hasAnnouncedLoss;
 
@@ -85,6 +95,9 @@ final class PlanFollower implements AutoCloseable {
         CommandService.checkWithAllRights(fault, state()).isAllowed()
             && !(run(fault) instanceof Outcome.Fail);
     if (isInjected) {
+      if (fault instanceof WipeDisk || fault instanceof DamageFiles) {
+        spoiled.add(Arguments.of(fault).node());
+      }
       story.add("fault: " + ENGLISH.format(CommandText.of(fault).request()));
     }
     return isInjected;
@@ -103,6 +116,11 @@ final class PlanFollower implements AutoCloseable {
         requireHealth();
         return;
       }
+      if (step.name().key() == PlanMsg.NEW_CLUSTER) {
+        story.add("step: " + describe(step));
+        require("no copy is left", () -> spoiled.containsAll(cluster.config().nodes()));
+        return;
+      }
       take(step);
     }
     throw failure("the plan does not end");
@@ -117,13 +135,17 @@ final class PlanFollower implements AutoCloseable {
           List<PlanStep> steps = seen.updateAndGet(_ -> adviser.apply(state()));
           steps.forEach(PlanFollower::describe);
           return steps.isEmpty()
-              || steps.getFirst().command() != null
+              || isAction(steps.getFirst())
               || isAfterAnnouncedLoss(steps.getFirst());
         });
     return Objects.requireNonNull(seen.get()).stream()
         .findFirst()
-        .filter(step -> step.command() != null)
+        .filter(PlanFollower::isAction)
         .orElse(null);
+  }
+
+  private static boolean isAction(PlanStep step) {
+    return step.command() != null || step.losesData();
   }
 
   /** Only a loss that a step has announced may leave a finding. */
@@ -132,10 +154,12 @@ final class PlanFollower implements AutoCloseable {
   }
 
   private void take(PlanStep step) {
-    Command command = Objects.requireNonNull(step.command());
+    Command command = step.command();
     story.add("step: " + describe(step));
     long sinceMicros = state().nowMicros();
-    if (run(command) instanceof Outcome.Fail refusal) {
+    if (command == null) {
+      step.terminalLines().forEach(this::type);
+    } else if (run(command) instanceof Outcome.Fail refusal) {
       story.add("refused: " + refusal.detail());
       if (command instanceof RebuildNode && state().switchesOn().contains(SwitchName.AUTO_REPAIR)) {
         require("an automatic repair came first", () -> isOvertaken(sinceMicros));
@@ -167,6 +191,25 @@ final class PlanFollower implements AutoCloseable {
               List<NodeId> nodes = cluster.config().nodes();
               requireReplicas(spare + " may fail", nodes, nodes.size() / 2 + 1 + spare);
             });
+  }
+
+  /** Does what a line with "mv" or "lifeboat member" does. */
+  private void type(String line) {
+    List<String> words = List.of(line.split(" ", -1));
+    if (words.getFirst().equals("mv")) {
+      Path data = Objects.requireNonNull(cluster.config().dataDirectory());
+      File from = data.resolve(words.get(1).replace("$LIFEBOAT_DATA/", "")).toFile();
+      require(line, () -> from.renameTo(new File(from + ".old")));
+      return;
+    }
+    NodeId node = new NodeId(words.get(3));
+    Command command =
+        words.get(2).equals("stop")
+            ? new StopNode(node)
+            : new StartWithFlags(node, words.subList(4, words.size()));
+    if (run(command) instanceof Outcome.Fail refusal) {
+      throw failure(line + " is possible: " + refusal.detail());
+    }
   }
 
   /** Whether an automatic repair began between the advice and its command. */
