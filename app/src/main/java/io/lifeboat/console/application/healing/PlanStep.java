@@ -23,7 +23,6 @@ import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +72,7 @@ public record PlanStep(
   public Text label() {
     return switch (command) {
       case RevertFault _ when name.key() == PlanMsg.REVERT -> Text.of(PlanMsg.REVERT_BUTTON);
-      case ForceSwitch _, ChooseLevel _ -> Text.of(DegradationPanelMsg.BACK_TO_AUTO);
+      case ForceSwitch _, ChooseLevel _ -> Text.of(PlanMsg.AUTO_BUTTON);
       case RecoverQuorum _ -> Text.of(PlanMsg.RECOVER_BUTTON);
       case null, default -> name;
     };

@@ -71,7 +71,7 @@ final class PlanView extends BorderPane {
     Labels.showOrHide(nothing, i18n, all.isEmpty() && plan.reason() == null ? idle : null);
     SteadyButton.Offer offer =
         plan.nextAction()
-            .map(step -> context.actions().offer("plan-action", step, i18n))
+            .map(step -> SteadyButton.Offer.of("plan-action", step, context.actions(), i18n))
             .orElse(null);
     button.offer(offer);
     Labels.setShown(button, offer != null);

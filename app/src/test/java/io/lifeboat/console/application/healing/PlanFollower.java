@@ -228,7 +228,7 @@ final class PlanFollower implements AutoCloseable {
   }
 
   private static Optional<Text> find(MessageKey key, Text text) {
-    return text.key() == key
+    return text.key().equals(key)
         ? Optional.of(text)
         : text.arguments().stream()
             .flatMap(

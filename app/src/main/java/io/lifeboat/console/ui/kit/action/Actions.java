@@ -50,7 +50,6 @@ import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.healing.NodeRepair;
-import io.lifeboat.console.application.healing.PlanStep;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.state.narration.CommandText;
@@ -59,11 +58,8 @@ import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.kit.control.SteadyButton;
-import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -272,19 +268,6 @@ public final class Actions {
         command == null ? Text.of(DetectionMsg.CANNOT_NOTHING_DAMAGED, node) : item.refusal();
     return new ActionItem(
         "repair", Text.of(CommandMsg.ACTION_REPAIR, node), item.command(), refusal, item.preview());
-  }
-
-  /** A step of the plan of recovery, for a button. */
-  public SteadyButton.Offer offer(String id, PlanStep step, I18n i18n) {
-    Command command = Objects.requireNonNull(step.command());
-    ActionItem item = item(id, command);
-    return new SteadyButton.Offer(
-        id,
-        command,
-        i18n.text(step.label()),
-        i18n.text(item.isPossible() ? step.benefit() : item.statusText()),
-        item.isPossible(),
-        () -> submit(command));
   }
 
   /** Scans the files of every member. */

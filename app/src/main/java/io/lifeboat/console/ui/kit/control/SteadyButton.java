@@ -1,5 +1,11 @@
 package io.lifeboat.console.ui.kit.control;
 
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.console.application.healing.PlanStep;
+import io.lifeboat.console.ui.kit.action.ActionItem;
+import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.util.Objects;
 import javafx.animation.Animation;
 import javafx.animation.PauseTransition;
 import javafx.scene.layout.StackPane;
@@ -27,7 +33,21 @@ public final class SteadyButton extends StackPane {
    * @param line what it does, or why it cannot be done
    */
   public record Offer(
-      String id, Object identity, String name, String line, boolean possible, Runnable run) {}
+      String id, Object identity, String name, String line, boolean possible, Runnable run) {
+
+    /** The offer to take a step of the plan of recovery. */
+    public static Offer of(String id, PlanStep step, Actions actions, I18n i18n) {
+      Command command = Objects.requireNonNull(step.command());
+      ActionItem item = actions.item(id, command);
+      return new Offer(
+          id,
+          command,
+          i18n.text(step.label()),
+          i18n.text(item.isPossible() ? step.benefit() : item.statusText()),
+          item.isPossible(),
+          () -> actions.submit(command));
+    }
+  }
 
   private final boolean waitsForPointer;
 

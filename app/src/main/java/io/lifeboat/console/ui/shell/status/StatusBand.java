@@ -162,7 +162,7 @@ public final class StatusBand extends VBox {
     SteadyButton.Offer offer =
         plan.nextAction()
             .filter(_ -> offersStep)
-            .map(step -> actions.offer("headline-offer", step, i18n))
+            .map(step -> SteadyButton.Offer.of("headline-offer", step, actions, i18n))
             .orElse(null);
     Text notNow =
         display.frozenProperty().get()
