@@ -170,7 +170,11 @@ class ClientsTabTest extends GuiTest {
 
   @Test
   void stageAndClosingCardGiveTimeWithoutService() throws Exception {
-    Demo demo = SampleDemo.parse("{\"title\": \"One\", \"parts\": [{\"say\": \"One part.\"}]}");
+    Demo demo =
+        SampleDemo.parse(
+            """
+            {"title": "One", "parts": [{"say": "One part.", "figure": "unserved", "lesson": "Wait."}]}
+            """);
     onFx(
         () -> {
           console().window().startDemo(demo.from(1), _ -> {}, _ -> {});
@@ -187,10 +191,7 @@ class ClientsTabTest extends GuiTest {
     await("its end", () -> stageCaption().equals("without service, last time"));
     press(KeyCode.RIGHT);
     await("the card", () -> isThere("closing-card"));
-    assertThat(textOf("closing-unserved")).isEqualTo("43 s");
-    // The scripted cluster has served requests before those of this test.
-    assertThat(state().client().account().total().counts().notServed()).isEqualTo(4_200);
-    assertThat(textOf("closing-served")).isEqualTo("62 %");
+    assertThat(textOf("closing-figure-1")).isEqualTo("43 s");
     assertNothingIsCut("clients-closing");
   }
 }

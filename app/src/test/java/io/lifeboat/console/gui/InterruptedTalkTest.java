@@ -103,15 +103,17 @@ class InterruptedTalkTest extends GuiTest {
     int parts = demo.parts().size();
     List<Integer> asked = new ArrayList<>(IntStream.rangeClosed(1, parts).boxed().toList());
     Collections.shuffle(asked, random);
+    SeenFigures figures = new SeenFigures(this, demo);
     await("the title", () -> isThere("title-card"));
     press(KeyCode.PAGE_DOWN);
 
     for (int number = 1; number <= parts; number++) {
       assertPart(number, "reached");
       if (asked.indexOf(number) < QUESTIONS) {
+        figures.noteAndPress(number, KeyCode.TAB);
         askQuestion(number, FAULTS.get(random.nextInt(FAULTS.size())));
       }
-      press(KeyCode.PAGE_DOWN);
+      figures.noteAndPress(number, KeyCode.PAGE_DOWN);
     }
     await("the card", () -> isThere("closing-card"));
     int chapter = demo.chapters().lastKey();
@@ -120,6 +122,7 @@ class InterruptedTalkTest extends GuiTest {
 
     await("the card", () -> isThere("closing-card"));
     shot("talk-" + name + "-interrupted");
+    figures.assertCardShowsThem();
     assertCardIsTrue();
   }
 
@@ -186,11 +189,11 @@ class InterruptedTalkTest extends GuiTest {
             .map(store -> WriteCount.of(store.latest()).map(WriteCount::written).orElse(0L))
             .toList();
     long all = written.stream().mapToLong(Long::longValue).sum();
-    String line = onFx(() -> textOf("closing-writes"));
+    await("the check", () -> textOf("closing-writes").equals("No acknowledged write was lost."));
+    String line = onFx(() -> textOf("closing-line"));
 
     // A cluster acknowledges some more writes while it is closed.
     assertThat(Long.parseLong(line.replaceAll("(?s) .*|,", ""))).isBetween(all / 2, all);
-    assertThat(line).matches(".*( 0 lost|lost: not known\n.*)");
     assertThat(onFx(() -> textOf("closing-line"))).contains("the " + stores.size() + " clusters");
   }
 }

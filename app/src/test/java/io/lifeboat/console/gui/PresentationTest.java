@@ -259,8 +259,8 @@ class PresentationTest extends GuiTest {
     "security, stage-logs",
     "detection, stage-replicas",
     "lab, stage-replicas",
-    "degradation, stage-traffic",
-    "details, stage-traffic"
+    "degradation, stage-streams",
+    "details, stage-streams"
   })
   void oldPageNameShowsPictureWhicheverTabWasOpen(String name, String picture) throws Exception {
     cluster = new ScriptedCluster(5, true);
@@ -390,7 +390,7 @@ class PresentationTest extends GuiTest {
   }
 
   @Test
-  void demoWaitsForAudienceAndEndsWithStatistics() throws Exception {
+  void demoWaitsForAudienceAndEndsWithCard() throws Exception {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1440, 900);
     awaitLeader(N1);
@@ -414,8 +414,7 @@ class PresentationTest extends GuiTest {
 
     press(KeyCode.RIGHT);
     await("the card", () -> isThere("closing-card"));
-    assertThat(onFx(() -> textOf("closing-elected"))).endsWith("ms");
-    assertThat(onFx(() -> isThere("closing-found") || isThere("closing-critical"))).isFalse();
+    assertThat(onFx(() -> isThere("closing-figure-1"))).as("the part taught no figure").isFalse();
     shot("closing-card");
     press(KeyCode.RIGHT);
     assertThat(onFx(() -> isThere("closing-card"))).as("it stays").isTrue();

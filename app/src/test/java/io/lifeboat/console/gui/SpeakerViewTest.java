@@ -118,7 +118,7 @@ class SpeakerViewTest extends GuiTest {
     press(KeyCode.PAGE_DOWN);
     await("part 2", () -> textOf("speaker-place").equals("part 2 of 3"));
     press(KeyCode.PAGE_DOWN);
-    await("the reason", () -> textOf("speaker-problem").startsWith("“unfreeze” failed"));
+    await("the reason", () -> textOf("speaker-problem").startsWith("“unfreeze n9” failed"));
     assertThat(textOf("speaker-next")).isEqualTo("The closing card");
     shot("speaker-problem");
     press(KeyCode.PAGE_UP);

@@ -97,9 +97,9 @@ class TalkTest extends GuiTest {
   void firstDemonstrationEndsWithFigureForEachMechanism() throws Exception {
     give(NAMES.getFirst(), false);
 
-    assertThat(onFx(() -> textOf("closing-found"))).endsWith("s");
-    assertThat(onFx(() -> textOf("closing-elected"))).endsWith("s");
-    assertThat(onFx(() -> textOf("closing-critical"))).endsWith("%");
+    assertThat(onFx(() -> textOf("closing-figure-1"))).endsWith("s");
+    assertThat(onFx(() -> textOf("closing-figure-2"))).endsWith("s");
+    assertThat(onFx(() -> textOf("closing-figure-3"))).matches("[\\d.]+ → [\\d.]+.%");
     leave();
   }
 
@@ -108,11 +108,6 @@ class TalkTest extends GuiTest {
   @FieldSource("NAMES")
   void captionsStayTrueWhileSpeakerTalks(String name) throws Exception {
     give(name, true);
-    if (name.equals("retry-storm")) {
-      assertThat(onFx(() -> isThere("closing-critical") || isThere("closing-elected")))
-          .as("figures of a light load or a handover")
-          .isFalse();
-    }
     leave();
   }
 
@@ -187,6 +182,7 @@ class TalkTest extends GuiTest {
     List<Demo.Part> parts = BuiltInDemos.load(name).parts();
     List<Predicate<ConsoleState>> claims = Objects.requireNonNull(CaptionClaims.ALL.get(name));
     assertThat(claims).hasSameSizeAs(parts);
+    SeenFigures figures = new SeenFigures(this, BuiltInDemos.load(name));
     for (int number = 1; number <= parts.size(); number++) {
       String place = " · " + number + " of " + parts.size();
       String what = name + place + ", seed " + SEED;
@@ -210,14 +206,17 @@ class TalkTest extends GuiTest {
           .doesNotContain("{")
           .doesNotMatch("(?s)(.* )?\\?.*");
       shot("talk-%s-%02d".formatted(name, number));
-      press(KeyCode.PAGE_DOWN);
+      figures.noteAndPress(number, KeyCode.PAGE_DOWN);
     }
+
     await("the card", () -> isThere("closing-card"));
     shot("talk-" + name + "-card");
+    figures.assertCardShowsThem();
+    assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
     long written =
         Objects.requireNonNull(stores.getLast().latest().client().writes()).acknowledged();
-    String line = onFx(() -> textOf("closing-writes"));
-    assertThat(line).endsWith(" 0 lost");
+    assertThat(onFx(() -> textOf("closing-writes"))).isEqualTo("No acknowledged write was lost.");
+    String line = onFx(() -> textOf("closing-line"));
     assertThat(Long.parseLong(line.replaceAll(" .*|,", ""))).isBetween(1L, written);
   }
 

@@ -1,15 +1,24 @@
 package io.lifeboat.console.ui.stage;
 
+import io.lifeboat.console.application.training.demo.PartFigure;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Fonts;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextBoundsType;
+import org.jspecify.annotations.Nullable;
 
-/** One caption in large type, and a small line below it. Its height never changes. */
-final class CaptionBar extends VBox {
+/**
+ * One caption in large type, a small line below it, and a figure next to both. Its height never
+ * changes.
+ */
+final class CaptionBar extends HBox {
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
   private static final PseudoClass KEYS = PseudoClass.getPseudoClass("keys");
 
@@ -19,7 +28,10 @@ final class CaptionBar extends VBox {
   private final Label title = new Label();
   private final Label line = new Label();
 
-  CaptionBar() {
+  private final StageFigure figure;
+
+  CaptionBar(I18n i18n) {
+    figure = new StageFigure("caption-figure", i18n);
     setId("caption");
     getStyleClass().add("caption-bar");
     title.setId("caption-title");
@@ -31,7 +43,10 @@ final class CaptionBar extends VBox {
     line.setId("caption-line");
     line.setWrapText(true);
     line.setMinSize(0, USE_PREF_SIZE);
-    getChildren().addAll(title, line);
+    VBox words = Boxes.stretched(new VBox(title, line));
+    words.setMinWidth(0);
+    words.setPrefWidth(0);
+    getChildren().addAll(words, figure);
     title.textProperty().subscribe(this::fitText);
     title.widthProperty().subscribe(this::fitText);
     title.heightProperty().subscribe(this::fitText);
@@ -40,6 +55,14 @@ final class CaptionBar extends VBox {
   void show(String caption, String small) {
     title.setText(caption);
     line.setText(small);
+  }
+
+  /** Null leaves the whole width to the words. */
+  void showFigure(@Nullable PartFigure reading) {
+    Labels.setShown(figure, reading != null);
+    if (reading != null) {
+      figure.show(null, reading);
+    }
   }
 
   /** Marks a small line that only lists keys, which a saved picture leaves out. */

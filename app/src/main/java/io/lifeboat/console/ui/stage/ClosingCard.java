@@ -1,21 +1,26 @@
 package io.lifeboat.console.ui.stage;
 
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.application.training.demo.TalkFigures;
-import io.lifeboat.console.ui.dock.clients.ServiceFormatter;
+import io.lifeboat.console.application.training.demo.TalkLesson;
 import io.lifeboat.console.ui.kit.control.Boxes;
-import io.lifeboat.console.ui.kit.control.DurationFormatter;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.PresentMsg;
-import io.lifeboat.console.ui.kit.i18n.TimelineMsg;
+import java.util.List;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The figures of a demonstration that has run to its end. It stays until the speaker leaves. */
+/** The lessons of a demonstration that has run to its end. It stays until the speaker leaves. */
 final class ClosingCard extends VBox {
+  private static final PseudoClass CROWDED = PseudoClass.getPseudoClass("crowded");
+
   private final I18n i18n;
+  private List<Object> drawn = List.of();
 
   ClosingCard(I18n i18n) {
     this.i18n = i18n;
@@ -23,66 +28,59 @@ final class ClosingCard extends VBox {
     setVisible(false);
   }
 
-  /** Shows what clients got, and one figure for each mechanism that the demonstration has used. */
-  void show(Demo demo, TalkFigures figures) {
-    Label title = Labels.of(demo.title().in(i18n.language()));
-    title.setId("closing-title");
-    HBox mechanisms = Boxes.row("closing-figures");
-    mechanisms.setId("closing-mechanisms");
-    Long found = figures.foundAfterMicros();
-    if (found != null) {
-      add(mechanisms, "closing-found", PresentMsg.SELF_DETECTION)
-          .showTime(found, PresentMsg.FIGURE_FOUND);
+  void show(Talk talk) {
+    TalkFigures figures = talk.figures();
+    List<Object> wanted = List.of(figures, talk.isChecking(), i18n.language());
+    if (wanted.equals(drawn)) {
+      return;
     }
-    if (figures.electedAfterMicros() != null) {
-      add(mechanisms, "closing-elected", PresentMsg.FAILOVER)
-          .showTime(figures.electedAfterMicros(), PresentMsg.FIGURE_ELECTED);
+    drawn = wanted;
+    Demo demo = talk.demo();
+    HBox columns = Boxes.row("closing-lessons");
+    for (TalkLesson lesson : TalkLesson.allOf(demo, figures)) {
+      columns.getChildren().add(createColumn(lesson, columns.getChildren().size() + 1));
     }
-    Double share = figures.criticalShare();
-    if (share != null) {
-      add(mechanisms, "closing-critical", PresentMsg.DEGRADATION)
-          .show(ServiceFormatter.percent(100 * share, i18n), i18n.text(PresentMsg.FIGURE_CRITICAL));
-    }
-    Label writes = Labels.of(describe(figures));
-    writes.setId("closing-writes");
-    String measured =
-        figures.clusters() > 1
-            ? i18n.text(PresentMsg.CLOSING_CLUSTERS, figures.clusters())
-            : i18n.text(PresentMsg.CLOSING_RUN);
-    Label line =
-        Labels.of(
-            i18n.text(demo.isAuto() ? PresentMsg.CLOSING_AUTO : PresentMsg.CLOSING_LINE, measured),
-            "muted");
-    line.setId("closing-line");
-    getChildren().setAll(title, createServiceRow(figures), mechanisms, writes, line);
-    setVisible(true);
+    columns.pseudoClassStateChanged(CROWDED, columns.getChildren().size() > 3);
+    Label writes = Labels.withId(Labels.wrapping(), "closing-writes");
+    writes.setText(figures.written() == 0 ? "" : i18n.text(describeLosses(talk)));
+    Labels.setTroubled(writes, figures.lost() > 0);
+    Text measured = Text.of(PresentMsg.CLOSING_MEASURED, figures.written(), figures.clusters());
+    String line =
+        i18n.text(demo.isAuto() ? PresentMsg.CLOSING_AUTO : PresentMsg.CLOSING_LINE, measured);
+    getChildren()
+        .setAll(
+            Labels.withId(Labels.of(demo.title().in(i18n.language())), "closing-title"),
+            columns,
+            writes,
+            Labels.withId(Labels.of(line, "muted"), "closing-line"));
   }
 
-  private HBox createServiceRow(TalkFigures figures) {
-    StageFigure time = new StageFigure("closing-unserved", i18n);
-    long micros = figures.unservedMicros();
-    time.show(
-        micros == 0 ? i18n.text(TimelineMsg.SECONDS, 0) : DurationFormatter.of(micros, i18n),
-        i18n.text(PresentMsg.FIGURE_UNSERVED));
-    StageFigure share = new StageFigure("closing-served", i18n);
-    share.show(
-        ServiceFormatter.percent(figures.requests().answeredPercent(), i18n),
-        i18n.text(PresentMsg.FIGURE_SERVED));
-    return Boxes.row("closing-figures", time, share);
-  }
-
-  private StageFigure add(HBox row, String id, PresentMsg mechanism) {
-    StageFigure figure = new StageFigure(id, i18n);
-    row.getChildren().add(new VBox(Labels.of(i18n.text(mechanism), "closing-mechanism"), figure));
-    return figure;
-  }
-
-  private String describe(TalkFigures writes) {
-    if (writes.written() == 0) {
-      return "";
+  private VBox createColumn(TalkLesson lesson, int number) {
+    VBox column = Boxes.stretched(Boxes.column("closing-lesson"));
+    if (lesson.title() != null) {
+      column.getChildren().add(Labels.of(lesson.title().in(i18n.language()), "closing-chapter"));
     }
-    return writes.lost() == null
-        ? i18n.text(PresentMsg.CLOSING_WRITES_UNKNOWN, writes.written())
-        : i18n.text(PresentMsg.CLOSING_WRITES, writes.written(), writes.lost());
+    if (lesson.figure() != null) {
+      StageFigure figure = new StageFigure("closing-figure-" + number, i18n);
+      figure.show(lesson.before(), lesson.figure());
+      column.getChildren().add(figure);
+    }
+    if (lesson.rule() != null) {
+      Label rule = Labels.of(lesson.rule().in(i18n.language()), "closing-rule");
+      column.getChildren().add(Labels.withId(rule, "closing-rule-" + number));
+    }
+    return column;
+  }
+
+  /** A loss on one cluster is shown, whatever is known of the others. */
+  private static Text describeLosses(Talk talk) {
+    TalkFigures figures = talk.figures();
+    if (figures.lost() > 0) {
+      return Text.of(PresentMsg.CLOSING_LOST, figures.lost());
+    }
+    if (talk.isChecking()) {
+      return Text.of(PresentMsg.CLOSING_CHECKING);
+    }
+    return Text.of(figures.isChecked() ? PresentMsg.CLOSING_KEPT : PresentMsg.CLOSING_UNCHECKED);
   }
 }

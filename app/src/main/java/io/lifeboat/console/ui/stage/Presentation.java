@@ -39,7 +39,7 @@ public final class Presentation {
   private final PresentationHost host;
   private final Actions actions;
   private final Consumer<String> showMessage;
-  private final CaptionBar caption = new CaptionBar();
+  private final CaptionBar caption;
   private final CaptionNavigator events = new CaptionNavigator();
   private final StagePictures pictures;
   private final TitleCard title;
@@ -70,6 +70,7 @@ public final class Presentation {
     this.facts = facts;
     this.showMessage = showMessage;
     pictures = new StagePictures(context, host);
+    caption = new CaptionBar(i18n);
     title = new TitleCard(i18n);
     card = new ClosingCard(i18n);
     black.setId("black-stage");
@@ -79,7 +80,9 @@ public final class Presentation {
     display.presentingProperty().addListener((o, was, is) -> setPresenting(is));
     display.frozenProperty().addListener((o, was, is) -> replay.stop());
     display.addPickListener(this::onNodePicked);
-    actions.setOnSubmitted(command -> talk().ifPresent(it -> it.onSpeakerCommand(command)));
+    actions.setOnSubmitted(
+        command ->
+            talk().ifPresent(it -> it.onSpeakerCommand(command).forEach(actions::submitStep)));
   }
 
   /** The black stage and the pointer, which must be placed above everything else. */
@@ -268,8 +271,7 @@ public final class Presentation {
 
   /** Whether the audience sees the ring, whose messages move all the time. */
   public boolean showsRing() {
-    return (pictures.picture() == StagePicture.RING || pictures.picture() == StagePicture.LOG)
-        && Stream.of(title, card, black).noneMatch(Node::isVisible);
+    return pictures.showsRing() && Stream.of(title, card, black).noneMatch(Node::isVisible);
   }
 
   /** Whether the pointer's tail moves. */
@@ -299,6 +301,14 @@ public final class Presentation {
     Talk scripted = isScripted() ? talk : null;
     pictures.setInteractive(scripted == null);
     pictures.show(shown);
+    caption.showFigure(
+        scripted == null
+            ? null
+            : scripted
+                .presenter()
+                .figure()
+                .filter(each -> !pictures.shows(each.measure()))
+                .orElse(null));
     ClusterEvent held = events.pinnedEvent();
     caption.setListsKeys(
         scripted == null && held == null && !replay.isRunning() && !display.frozenProperty().get());
@@ -360,10 +370,9 @@ public final class Presentation {
     if (title.isVisible()) {
       title.show(running);
     }
-    if (phase != Talk.Phase.CLOSING) {
-      card.setVisible(false);
-    } else if (!card.isVisible()) {
-      card.show(running.demo(), running.figures());
+    card.setVisible(phase == Talk.Phase.CLOSING);
+    if (card.isVisible()) {
+      card.show(running);
     }
     if (isScripted() && running.run().part().show() != pictures.picture()) {
       pictures.select(running.run().part().show());

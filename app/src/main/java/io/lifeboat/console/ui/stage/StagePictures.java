@@ -3,31 +3,47 @@ package io.lifeboat.console.ui.stage;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.demo.DemoMetrics;
+import io.lifeboat.console.application.training.demo.Measure;
 import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.ui.kit.context.ViewContext;
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.PresentMsg;
 import io.lifeboat.console.ui.pages.data.log.SlotsPanel;
 import io.lifeboat.console.ui.pages.data.replicas.ReplicasPicture;
 import io.lifeboat.console.ui.pages.degradation.SwitchedTraffic;
+import io.lifeboat.console.ui.pages.degradation.traffic.StreamsPicture;
 import java.util.List;
 import javafx.css.PseudoClass;
+import javafx.scene.control.Label;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 
 /** Puts one of the stage's pictures into the window, and draws it. */
 final class StagePictures {
-  /** The pictures fill a stage of this size, in units of their text size. */
-  private static final double WIDTH_EMS = 85;
+  /** The room that a picture needs, in units of its text size. */
+  private record Ems(double width, double height) {}
 
-  private static final double HEIGHT_EMS = 37;
+  private static final Ems WHOLE = new Ems(85, 37);
+  private static final Ems STREAMS = new Ems(48, 20);
+  private static final Ems ONE_GRID = new Ems(56, 17);
 
   /** The text sizes that the style sheet has, in pixels. */
-  private static final List<Integer> SIZES = List.of(11, 12, 13, 15, 16, 18, 20, 22, 26, 30, 44);
+  private static final List<Integer> SIZES =
+      List.of(11, 12, 13, 15, 16, 18, 20, 22, 26, 30, 36, 44);
 
   private final PresentationHost host;
   private final Lazy<FigureColumn> figures;
   private final Lazy<SlotsPanel> slots;
+  private final Lazy<SlotsPanel> oneGrid;
   private final Lazy<ReplicasPicture> replicas;
+  private final Label replicasNote;
+  private final Lazy<BorderPane> notedReplicas;
+  private final Lazy<StreamsPicture> streams;
+  private boolean isInteractive = true;
+  private boolean hasSlots;
   private final Lazy<SwitchedTraffic> traffic;
   private StagePicture picture = StagePicture.RING;
 
@@ -36,21 +52,28 @@ final class StagePictures {
     this.host = host;
     figures = new Lazy<>(() -> new FigureColumn(i18n, context.appearance()));
     slots = new Lazy<>(() -> nextToRing(new SlotsPanel(i18n)));
-    replicas = new Lazy<>(() -> fitText(new ReplicasPicture(context.actions(), i18n)));
-    traffic = new Lazy<>(() -> fitText(new SwitchedTraffic(context)));
+    oneGrid = new Lazy<>(() -> fitText(Boxes.styled(new SlotsPanel(i18n), "stage-grid"), ONE_GRID));
+    replicas = new Lazy<>(() -> new ReplicasPicture(context.actions(), i18n));
+    replicasNote = Labels.bound(i18n.bind(PresentMsg.NOTE_CHECKSUMS), "stage-note");
+    notedReplicas =
+        new Lazy<>(
+            () -> fitText(new BorderPane(replicas.get(), replicasNote, null, null, null), WHOLE));
+    traffic = new Lazy<>(() -> fitText(new SwitchedTraffic(context), WHOLE));
+    streams = new Lazy<>(() -> fitText(new StreamsPicture(i18n, context.appearance()), STREAMS));
   }
 
   private SlotsPanel nextToRing(SlotsPanel panel) {
     panel.getStyleClass().add("stage-slots");
     panel.prefWidthProperty().bind(host.stage().widthProperty().multiply(0.6));
-    return fitText(panel);
+    return fitText(panel, WHOLE);
   }
 
   /** A projector has few pixels or many, and the audience sits equally far from it. */
-  private <T extends Region> T fitText(T view) {
+  private <T extends Region> T fitText(T view, Ems ems) {
+    view.setMinSize(0, 0);
     Runnable fit =
         () -> {
-          double px = Math.min(host.stage().getWidth() / WIDTH_EMS, view.getHeight() / HEIGHT_EMS);
+          double px = Math.min(host.stage().getWidth() / ems.width, view.getHeight() / ems.height);
           int size = SIZES.stream().filter(each -> each <= px).reduce(SIZES.getFirst(), Math::max);
           SIZES.forEach(
               each ->
@@ -77,18 +100,30 @@ final class StagePictures {
     host.showPicture(
         switch (picture) {
           case RING, LOG -> null;
-          case REPLICAS -> replicas.get();
-          case TRAFFIC -> traffic.get();
+          case SLOTS, TAKEOVER -> hasSlots ? oneGrid.get() : null;
+          case REPLICAS -> notedReplicas.get();
+          case TRAFFIC -> isInteractive ? traffic.get() : streams.get();
         });
   }
 
-  /** In a demonstration, the pictures take no clicks, and the switches show no keys. */
+  /** In a demonstration, the pictures take no clicks, and the traffic has no switches. */
   void setInteractive(boolean on) {
+    isInteractive = on;
     host.stage().setMouseTransparent(!on);
-    traffic
-        .ifCreated()
-        .ifPresent(
-            view -> view.pseudoClassStateChanged(PseudoClass.getPseudoClass("scripted"), !on));
+  }
+
+  boolean showsRing() {
+    return switch (picture) {
+      case RING, LOG -> true;
+      case SLOTS, TAKEOVER -> !hasSlots;
+      case REPLICAS, TRAFFIC -> false;
+    };
+  }
+
+  /** Whether the figures next to the ring include this one. */
+  boolean shows(Measure measure) {
+    return host.stage().getRight() instanceof FigureColumn
+        && (measure == Measure.UNSERVED || measure == Measure.LOST);
   }
 
   void flipSwitch(int number) {
@@ -96,12 +131,22 @@ final class StagePictures {
   }
 
   void show(ConsoleState state) {
+    hasSlots = state.run().algorithm() == Algorithm.PAXOS;
     putIntoWindow(); // A command of the palette may have opened a page.
     if (picture == StagePicture.REPLICAS) {
+      replicasNote.setVisible(
+          state.workload().enabled()
+              && state.workload().writePercent() > 0
+              && state.service().leaderReady());
       replicas.get().show(state);
-    } else if (picture == StagePicture.TRAFFIC) {
+    } else if (picture == StagePicture.TRAFFIC && isInteractive) {
       traffic.get().show(state);
-    } else if (picture == StagePicture.LOG && state.run().algorithm() == Algorithm.PAXOS) {
+    } else if (picture == StagePicture.TRAFFIC) {
+      streams.get().show(state);
+    } else if (!showsRing()) {
+      host.stage().setRight(null);
+      oneGrid.get().showOneGrid(state, picture == StagePicture.TAKEOVER);
+    } else if (picture == StagePicture.LOG && hasSlots) {
       host.stage().setRight(slots.get());
       slots.get().show(state);
     } else {

@@ -87,6 +87,8 @@ public record Demo(
    * @param inRealTime whether a timed fault ends it after {@code restMs}, whatever the speaker does
    * @param notes what only the speaker sees, or null
    * @param chapter the chapter that starts with it, or null
+   * @param figure what the stage shows in large type next to the caption, or null
+   * @param lesson the rule that the closing card shows with that figure, or null
    */
   public record Part(
       BilingualText say,
@@ -98,7 +100,9 @@ public record Demo(
       @Nullable ReplayPoint again,
       boolean inRealTime,
       @Nullable BilingualText notes,
-      @Nullable Chapter chapter) {
+      @Nullable Chapter chapter,
+      @Nullable Measure figure,
+      @Nullable BilingualText lesson) {
     public Part {
       steps = List.copyOf(steps);
     }
@@ -150,6 +154,10 @@ public record Demo(
     CONGESTED,
     /** The gateway degrades its service. */
     DEGRADED,
+    /** In addition, its queue is short again, and critical requests are answered. */
+    COPING,
+    /** No fault has acted on a link for so long that every request has felt its end. */
+    LINKS_CLEAR,
     NORMAL
   }
 }

@@ -150,7 +150,7 @@ final class DemoActions {
     } else if (outcome instanceof Outcome.Fail fail
         && given.tries * REPEAT_MICROS >= PATIENCE_MS * 1_000) {
       obstacle =
-          Text.of(CheckMsg.STEP_WAITS, given.step.word(), Phrases.toText(fail.explanation()));
+          Text.of(CheckMsg.STEP_WAITS, StepText.of(given.step), Phrases.toText(fail.explanation()));
     } else if (outcome instanceof Outcome.Ok) {
       obstacle = null;
     }
@@ -160,7 +160,7 @@ final class DemoActions {
     if (failure == null
         && step.expect() == Step.Expectation.OK
         && reason != FailReason.NOTHING_TO_DO) {
-      failure = Text.of(CheckMsg.STEP_FAILED, step.word(), why);
+      failure = Text.of(CheckMsg.STEP_FAILED, StepText.of(step), why);
     }
   }
 
@@ -178,7 +178,7 @@ final class DemoActions {
     obstacle =
         lack == null || waitedMs < PATIENCE_MS
             ? null
-            : Text.of(CheckMsg.STEP_WAITS, step.word(), lack);
+            : Text.of(CheckMsg.STEP_WAITS, StepText.of(step), lack);
     return lack == null;
   }
 

@@ -39,6 +39,7 @@ public final class DemoParser {
   private static final int MAX_CAPTION_CHARS = 300;
   private static final int MAX_NOTES_CHARS = 600;
   private static final int MAX_CHAPTER_CHARS = 30;
+  private static final int MAX_LESSON_CHARS = 100;
   private static final long MAX_MS = 120_000;
   private static final long HOUR_MS = 3_600_000;
 
@@ -71,6 +72,10 @@ public final class DemoParser {
   private static final Property<Shape.Whole> REST = Property.whole("restMs", 1_000, MAX_MS, 15_000);
   private static final Property<Shape.Words<Demo.ReplayPoint>> AGAIN =
       Property.constant("again", Demo.ReplayPoint.class).optional();
+  private static final Property<Shape.Words<Measure>> FIGURE =
+      Property.constant("figure", Measure.class).optional();
+  private static final Property<Shape.Obj> LESSON =
+      BilingualText.property("lesson", MAX_LESSON_CHARS).optional();
   private static final Shape.Obj PART =
       Shape.Obj.of(
           FileError.A_PART.of(),
@@ -83,7 +88,9 @@ public final class DemoParser {
           AGAIN,
           NOTES,
           CHAPTER,
-          SETUP);
+          SETUP,
+          FIGURE,
+          LESSON);
 
   private static final Property<Shape.Text> ID =
       Property.text("id", FileError.A_NAME.of(), 60).optional();
@@ -119,10 +126,17 @@ public final class DemoParser {
     ObjectReader file = ObjectReader.of(document, SHAPE, mistakes);
     int nodes = (int) file.wholeNumber(ClusterFields.NODES);
     Algorithm algorithm = file.word(ClusterFields.ALGORITHM);
+    List<ObjectReader> written =
+        file.list(PARTS).stream().map(part -> ObjectReader.of(part, PART, mistakes)).toList();
+    List<ObjectReader> teaching = written.stream().filter(part -> part.has(LESSON)).toList();
+    teaching.stream()
+        .skip(TalkLesson.MAX_COUNT)
+        .forEach(
+            part ->
+                part.report(
+                    part.place(LESSON), FileError.TOO_MANY_LESSONS.of(TalkLesson.MAX_COUNT)));
     List<Part> parts =
-        file.list(PARTS).stream()
-            .map(part -> readPart(ObjectReader.of(part, PART, mistakes), nodes))
-            .toList();
+        written.stream().map(part -> readPart(part, nodes, !teaching.isEmpty())).toList();
     long ms = parts.stream().mapToLong(part -> part.lastStepMs() + part.restMs()).sum();
     return new Demo(
         file.has(ID) ? file.text(ID) : mistakes.file(),
@@ -171,7 +185,7 @@ public final class DemoParser {
         && KeywordMatcher.normalize(word.text()).equals(REVERT);
   }
 
-  private static Part readPart(ObjectReader part, int nodes) {
+  private static Part readPart(ObjectReader part, int nodes, boolean hasLessons) {
     List<Step> steps = readSteps(part, STEPS, nodes);
     BilingualText say = BilingualText.read(part, SAY);
     PLACEHOLDER
@@ -185,18 +199,32 @@ public final class DemoParser {
                     part.place(SAY),
                     FileError.UNKNOWN_WORD.of(word, SAY.name()),
                     Alternatives.anyOf(Demo.PLACEHOLDERS)));
+    Condition until = part.word(UNTIL);
+    Measure implied = hasLessons ? null : measureOf(until);
     return part.locate(
         new Part(
             say,
             StagePicture.read(part),
             steps,
-            part.word(UNTIL),
+            until,
             part.wholeNumber(AT_MOST),
             part.wholeNumber(REST),
             part.has(AGAIN) ? part.word(AGAIN) : null,
             false,
             part.has(NOTES) ? BilingualText.read(part, NOTES) : null,
-            readChapter(part, nodes)),
+            readChapter(part, nodes),
+            part.has(FIGURE) ? part.word(FIGURE) : implied,
+            part.has(LESSON) ? BilingualText.read(part, LESSON) : null),
         part.place());
+  }
+
+  /** A file without lessons gets the figure of each mechanism that it waits for. */
+  private static @Nullable Measure measureOf(Condition until) {
+    return switch (until) {
+      case DIFFERENT -> Measure.FOUND;
+      case NEW_LEADER -> Measure.UNSERVED;
+      case DEGRADED, COPING -> Measure.CRITICAL;
+      default -> null;
+    };
   }
 }

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.reducer.RecentFacts;
 import io.lifeboat.console.application.text.Language;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,17 @@ public final class DemoPresenter {
   public void observe(ConsoleState live) {
     left.put(run.liveNumber(), live);
     latest = run.isShowingEarlierPart() ? left.getOrDefault(run.number(), live) : live;
-    tally.observe(live);
+    tally.observe(live, run);
+  }
+
+  /** The running part has taught with the figure that is on the stage now. */
+  void keepFigure() {
+    tally.keep(run.liveNumber());
+  }
+
+  /** The large figure of the displayed part. */
+  public Optional<PartFigure> figure() {
+    return tally.readingOf(run.number());
   }
 
   /** The state to show instead of the live one, or null to show the live one. */

@@ -5,7 +5,6 @@ import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.text.CheckMsg;
-import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo.Part;
 import java.util.List;
@@ -139,7 +138,7 @@ public final class DemoRun {
             && actions.isDone()
             && passedMs(lastNanos) > current().lastStepMs() + PATIENCE_MS;
     return actions.problem() == null && isOverdue
-        ? Text.of(CheckMsg.DEMO_STILL_WAITING, EnumNames.kebabCase(current().until()))
+        ? Text.of(CheckMsg.DEMO_STILL_WAITING)
         : actions.problem();
   }
 

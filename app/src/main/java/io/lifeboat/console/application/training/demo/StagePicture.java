@@ -12,6 +12,10 @@ public enum StagePicture {
   RING("ring", "cluster", "links", "security"),
   /** The ring. With Paxos, all slots stand next to it in place of the figures. */
   LOG("log", "logs"),
+  /** With Paxos, only the latest slots; otherwise the ring. */
+  SLOTS("slots"),
+  /** With Paxos, only how the last new leader completed the log; otherwise the ring. */
+  TAKEOVER("takeover"),
   REPLICAS("replicas", "detection", "files", "backups", "lab"),
   TRAFFIC("traffic", "degradation", "decisions", "details");
 
@@ -41,7 +45,7 @@ public enum StagePicture {
   /** The next of the three pictures. */
   public StagePicture next() {
     return switch (this) {
-      case RING, LOG -> REPLICAS;
+      case RING, LOG, SLOTS, TAKEOVER -> REPLICAS;
       case REPLICAS -> TRAFFIC;
       case TRAFFIC -> RING;
     };

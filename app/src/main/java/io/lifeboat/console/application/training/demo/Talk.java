@@ -1,9 +1,13 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
@@ -15,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +49,11 @@ public final class Talk {
 
   /** The part for which another cluster was asked for, or null. */
   private @Nullable Integer leavingFor;
+
+  private @Nullable LossCheck check;
+
+  /** What follows the check, or null. */
+  private @Nullable Runnable departure;
 
   /** What the stage shows. */
   public enum Phase {
@@ -158,6 +168,9 @@ public final class Talk {
     long inPhaseNanos = now - (phaseNanos == null ? now : phaseNanos);
     phaseNanos = now - inPhaseNanos;
     boolean isUnattended = demo.isAuto() && !run.isPaused();
+    if (check != null) {
+      return advanceCheck(check);
+    }
     if (leavingFor != null) {
       return List.of();
     }
@@ -170,7 +183,7 @@ public final class Talk {
       }
       case CLOSING -> {
         if (isUnattended && inPhaseNanos > CARD_NANOS) {
-          leave(demo.at(TalkPosition.TITLE));
+          leave(0, () -> demo.at(TalkPosition.TITLE));
         }
         yield List.of();
       }
@@ -181,11 +194,39 @@ public final class Talk {
     List<Command> commands = run.next(state, nowNanos);
     presenter.observe(state);
     if (run.isOver()) {
-      enter(Phase.CLOSING);
+      close();
     } else if (phase == Phase.PREPARING && run.number() > 0 && !run.isPreparing()) {
       enter(Phase.SCRIPT);
     }
     return commands;
+  }
+
+  private List<Command> advanceCheck(LossCheck running) {
+    presenter.observeAside(state);
+    List<Command> commands = running.advance(state, nowNanos);
+    if (running.isOver()) {
+      check = null;
+      depart();
+    }
+    return commands;
+  }
+
+  /** Whether the cluster is being healed behind a card, so that its losses are known. */
+  public boolean isChecking() {
+    return check != null;
+  }
+
+  private void startCheck() {
+    presenter.observeAside(state);
+    if (check == null) {
+      check = LossCheck.startIfNeeded(state, nowNanos);
+    }
+  }
+
+  private void close() {
+    question = null;
+    enter(Phase.CLOSING);
+    startCheck();
   }
 
   private void enter(Phase next) {
@@ -197,7 +238,10 @@ public final class Talk {
   public List<Command> next() {
     switch (phase) {
       case TITLE -> enter(Phase.PREPARING);
-      case SCRIPT -> run.skipToNext();
+      case SCRIPT -> {
+        presenter.keepFigure();
+        run.skipToNext();
+      }
       case IMPROVISING -> {
         return returnToScript();
       }
@@ -223,6 +267,7 @@ public final class Talk {
   /** Gives the speaker the free stage. Returns false while there is no part to come back to. */
   public boolean improvise() {
     if (phase == Phase.SCRIPT) {
+      presenter.keepFigure();
       question =
           new Question(
               run.number(), state.service().term(), run.canInterrupt(state), new ArrayList<>());
@@ -233,11 +278,23 @@ public final class Talk {
     return true;
   }
 
-  /** Notes a command that the speaker has given. */
-  public void onSpeakerCommand(Command command) {
-    if (improvise() && question != null) {
-      question.commands.add(command);
+  /**
+   * Notes a command that the speaker has given, and returns those that must come before it. What
+   * the speaker damages stays until the speaker repairs it.
+   */
+  public List<Command> onSpeakerCommand(Command command) {
+    if (!improvise() || question == null) {
+      return List.of();
     }
+    question.commands.add(command);
+    boolean isDamage =
+        CommandKind.of(command)
+            .description()
+            .preconditions()
+            .contains(Precondition.INTACT_MAJORITY);
+    return isDamage && state.switchesOn().contains(SwitchName.AUTO_REPAIR)
+        ? List.of(new SetSwitch(SwitchName.AUTO_REPAIR, false))
+        : List.of();
   }
 
   private List<Command> returnToScript() {
@@ -281,7 +338,8 @@ public final class Talk {
       enter(number == 0 ? Phase.TITLE : Phase.PREPARING);
     } else if (leavingFor == null) {
       // A cluster that has only waited behind the title card is no part of the talk.
-      leave((phase == Phase.TITLE ? demo : bookmark()).from(number));
+      boolean hasStarted = phase != Phase.TITLE;
+      leave(number, () -> (hasStarted ? bookmark() : demo).from(number));
     }
   }
 
@@ -302,15 +360,24 @@ public final class Talk {
   /** Shows the closing card with what was measured so far. */
   public void conclude() {
     if (phase == Phase.SCRIPT || phase == Phase.IMPROVISING) {
-      question = null;
-      enter(Phase.CLOSING);
+      close();
     }
   }
 
-  private void leave(Demo next) {
-    leavingFor = next.start().part();
+  private void leave(int number, Supplier<Demo> next) {
+    leavingFor = number;
     question = null;
+    departure = () -> reopen.accept(next.get());
     enter(Phase.PREPARING);
-    reopen.accept(next);
+    startCheck();
+    depart();
+  }
+
+  private void depart() {
+    Runnable due = departure;
+    if (due != null && check == null) {
+      departure = null;
+      due.run();
+    }
   }
 }

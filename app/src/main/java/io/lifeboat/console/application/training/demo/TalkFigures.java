@@ -1,43 +1,38 @@
 package io.lifeboat.console.application.training.demo;
 
-import io.lifeboat.cluster.model.RequestCounts;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * The figures of a closing card, measured on one cluster or more.
+ * What a talk has measured, on one cluster or more.
  *
- * @param unservedMicros the sum of all times without service
- * @param critical the critical requests of the overloads that a policy has handled
- * @param foundAfterMicros how long it took to find the last wrong value; null without one
- * @param electedAfterMicros the length of the first failover with a quorum; null without one
- * @param lost of the acknowledged writes; null if that is not known for one of the clusters
+ * @param shown the parts whose event the audience has seen, by number, each with its figure
+ * @param lost of the acknowledged writes, as far as that is known
+ * @param isChecked whether every cluster could show its losses at its end
  */
 public record TalkFigures(
     int clusters,
-    long unservedMicros,
-    RequestCounts requests,
-    RequestCounts critical,
-    @Nullable Long foundAfterMicros,
-    @Nullable Long electedAfterMicros,
+    Map<Integer, Optional<PartFigure>> shown,
     long written,
-    @Nullable Long lost) {
-  static final TalkFigures NONE =
-      new TalkFigures(0, 0, RequestCounts.NONE, RequestCounts.NONE, null, null, 0, 0L);
+    long lost,
+    boolean isChecked) {
 
-  TalkFigures plus(TalkFigures later) {
-    return new TalkFigures(
-        clusters + later.clusters,
-        unservedMicros + later.unservedMicros,
-        requests.plus(later.requests),
-        critical.plus(later.critical),
-        later.foundAfterMicros == null ? foundAfterMicros : later.foundAfterMicros,
-        electedAfterMicros == null ? later.electedAfterMicros : electedAfterMicros,
-        written + later.written,
-        lost == null || later.lost == null ? null : Long.valueOf(lost + later.lost));
+  static final TalkFigures NONE = new TalkFigures(0, Map.of(), 0, 0, true);
+
+  public TalkFigures {
+    shown = Map.copyOf(shown);
   }
 
-  /** The share of those critical requests that was served in full; null without any. */
-  public @Nullable Double criticalShare() {
-    return critical.ended() == 0 ? null : (double) critical.served() / critical.ended();
+  /** A part that is shown again, as after a question, keeps the figure that it taught with. */
+  TalkFigures plus(TalkFigures later) {
+    Map<Integer, Optional<PartFigure>> all = new HashMap<>(later.shown);
+    all.putAll(shown);
+    return new TalkFigures(
+        clusters + later.clusters,
+        all,
+        written + later.written,
+        lost + later.lost,
+        isChecked && later.isChecked);
   }
 }

@@ -11,9 +11,8 @@ import io.lifeboat.console.application.state.timeline.Interval;
  * @param lastMicros the length of the latest such time; 0 if there was none
  * @param isOngoing whether that time still lasts
  */
-public record TimeWithoutService(long totalMicros, long lastMicros, boolean isOngoing) {
+public record TimeWithoutService(long lastMicros, boolean isOngoing) {
   static TimeWithoutService of(ConsoleState state) {
-    long total = 0;
     long last = 0;
     boolean isOngoing = false;
     boolean hasStarted = false;
@@ -22,7 +21,6 @@ public record TimeWithoutService(long totalMicros, long lastMicros, boolean isOn
         case UNAVAILABLE, REFUSED -> {
           if (hasStarted) {
             long length = each.endMicros(state.nowMicros()) - each.fromMicros();
-            total += length;
             last = isOngoing ? last + length : length;
             isOngoing = true;
           }
@@ -35,6 +33,6 @@ public record TimeWithoutService(long totalMicros, long lastMicros, boolean isOn
         case PAUSED -> {}
       }
     }
-    return new TimeWithoutService(total, last, isOngoing);
+    return new TimeWithoutService(last, isOngoing);
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.demo;
 
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.Role;
@@ -13,7 +14,9 @@ import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.training.demo.Demo.Condition;
+import java.util.EnumSet;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param committed the highest commit index at the start
  */
 record WaitCondition(Condition what, @Nullable NodeId led, long term, long committed) {
+  private static final Set<FaultKind> LINK_FAULTS =
+      EnumSet.range(FaultKind.ISOLATE, FaultKind.MESSAGE);
 
   static WaitCondition from(ConsoleState state, Condition what) {
     long committed = state.nodes().stream().mapToLong(ObservedNode::commitIndex).max().orElse(0);
@@ -59,6 +64,14 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
       case CONGESTED ->
           TrafficSummary.of(state).filter(TrafficSummary::starvesCriticalRequests).isPresent();
       case DEGRADED -> !isNormal(state);
+      case COPING ->
+          !isNormal(state) && TrafficSummary.of(state).filter(TrafficSummary::isCoping).isPresent();
+      case LINKS_CLEAR ->
+          state
+              .timeline()
+              .faultsWithin(state.nowMicros() - RecentService.WINDOW_MICROS, Long.MAX_VALUE)
+              .stream()
+              .noneMatch(fault -> LINK_FAULTS.contains(fault.kind()));
       case NORMAL -> isNormal(state);
     };
   }

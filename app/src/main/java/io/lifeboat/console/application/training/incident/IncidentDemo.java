@@ -10,6 +10,7 @@ import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns an incident's scenario into a demonstration. Each caption is a part with the steps of its
@@ -54,10 +55,10 @@ final class IncidentDemo {
                           step.when()))
               .toList();
       long restMs = toMs - caption.atMs() - (steps.isEmpty() ? 0 : steps.getLast().atMs());
-      parts.add(part(caption, steps, restMs + (caption.inRealTime() ? 0 : spareMs)));
+      parts.add(part(caption, steps, restMs + (caption.inRealTime() ? 0 : spareMs), null));
     }
-    parts.add(
-        part(new Caption(0, drill.rule().words(), StagePicture.RING, false), List.of(), LESSON_MS));
+    BilingualText rule = drill.rule().words();
+    parts.add(part(new Caption(0, rule, StagePicture.RING, false), List.of(), LESSON_MS, rule));
     return new Demo(
         drill.id(),
         drill.title(),
@@ -73,7 +74,8 @@ final class IncidentDemo {
         TalkPosition.TITLE);
   }
 
-  private static Demo.Part part(Caption caption, List<Step> steps, long restMs) {
+  private static Demo.Part part(
+      Caption caption, List<Step> steps, long restMs, @Nullable BilingualText lesson) {
     return new Demo.Part(
         caption.text(),
         caption.picture(),
@@ -84,6 +86,8 @@ final class IncidentDemo {
         null,
         caption.inRealTime(),
         null,
-        null);
+        null,
+        null,
+        lesson);
   }
 }

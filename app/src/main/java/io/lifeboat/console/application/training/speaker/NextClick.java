@@ -5,6 +5,7 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.SpeakerMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.demo.StepText;
 import io.lifeboat.console.application.training.demo.Talk;
 import java.util.List;
 
@@ -46,10 +47,7 @@ public record NextClick(String headline, String detail) {
   private static NextClick ofReturn(Talk talk, Messages messages) {
     String headline = messages.get(SpeakerMsg.NEXT_RETURN);
     if (talk.returnNeedsNewCluster()) {
-      String line = messages.get(SpeakerMsg.NEXT_NEW_CLUSTER_LINE, talk.number());
-      boolean canTellLosses = talk.presenter().figures().lost() != null;
-      return new NextClick(
-          headline, canTellLosses ? line : messages.get(SpeakerMsg.NEXT_HEAL_FIRST) + "\n" + line);
+      return new NextClick(headline, messages.get(SpeakerMsg.NEXT_NEW_CLUSTER_LINE, talk.number()));
     }
     List<Text> given =
         talk.improvised().stream().map(each -> CommandText.of(each).request()).distinct().toList();

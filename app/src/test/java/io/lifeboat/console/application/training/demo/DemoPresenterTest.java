@@ -102,18 +102,6 @@ class DemoPresenterTest {
   }
 
   @Test
-  void closingCardTimesOnlyFailoverWithQuorum() {
-    Facts stopped = Facts.healthy(5).killed(1).killed(2).killed(3).pause(60_000);
-    pictures.observe(stopped.state());
-    pictures.observe(stopped.add(new Fact.NodeStarted(NodeId.of(3), 1, 0)).ready(4, 2).state());
-    assertThat(pictures.figures().electedAfterMicros()).isNull();
-
-    DemoPresenter other = new DemoPresenter(run, recent.facts());
-    other.observe(killed(Facts.healthy(5)).state());
-    assertThat(other.figures().electedAfterMicros()).isBetween(600_000L, 620_000L);
-  }
-
-  @Test
   void showsLiveClusterWithoutRetainedFacts() {
     ConsoleState after = killed(Facts.healthy(5)).state();
     goTo(4, after);

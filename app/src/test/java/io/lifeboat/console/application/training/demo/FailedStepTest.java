@@ -45,7 +45,7 @@ class FailedStepTest {
     DemoRun run = runOf("{\"do\": \"fill-disk\", \"target\": \"n1\"}");
 
     assertThat(run.next(facts.state(), 0)).isEmpty();
-    assertThat(problemOf(run)).contains("“fill-disk” failed", "a separate process for each node");
+    assertThat(problemOf(run)).contains("n1’s disk” failed", "a separate process for each node");
 
     run.skipToNext();
     run.next(facts.state(), SECOND);
@@ -54,7 +54,7 @@ class FailedStepTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"ok, ' · “compare” failed: busy'", "fail, ''"})
+  @CsvSource({"ok, ' · “compare the replicas’ states” failed: busy'", "fail, ''"})
   void refusalOfTheClusterIsShownUnlessExpected(String expect, String shown) {
     DemoRun run = runOf("{\"do\": \"compare\", \"expect\": \"" + expect + "\"}");
     Command command = run.next(facts.state(), 0).getFirst();
@@ -73,7 +73,7 @@ class FailedStepTest {
     run.next(facts.state(), 0);
 
     run.next(facts.killed(1).state(), 5 * SECOND);
-    assertThat(problemOf(run)).contains("“kill” is waiting: there is no leader");
+    assertThat(problemOf(run)).contains("“kill the leader” is waiting: there is no leader");
 
     assertThat(run.next(facts.elected(2, 2).ready(2, 2).state(), 6 * SECOND)).hasSize(1);
     assertThat(run.problem()).isNull();
@@ -88,7 +88,9 @@ class FailedStepTest {
 
     run.skipToNext();
     run.next(facts.state(), 12 * SECOND);
-    assertThat(problemOf(run)).contains("still waiting for “service-down”");
+    assertThat(problemOf(run))
+        .contains("event has not happened yet")
+        .doesNotContain("service-down");
 
     run.skipToNext();
     run.next(facts.state(), 13 * SECOND);

@@ -1,22 +1,22 @@
 package io.lifeboat.console.application.training.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
-import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.training.speaker.NextClick;
-import io.lifeboat.console.application.training.speaker.SpeakerSheet;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TalkFlowTest {
@@ -99,7 +99,7 @@ class TalkFlowTest {
   @Test
   void clockAndFiguresGoOnWithTheNextCluster() {
     Talk first = talk(DEMO.from(3));
-    facts.load(2, new RequestCounts(10, 10, 0, 0, 0, 0, 0));
+    facts.add(new Fact.WritesCounted(10, 0L));
     pass(first, 9);
     first.onSpeakerCommand(new NemesisCommand.Overload(2, 0));
     first.next();
@@ -113,25 +113,96 @@ class TalkFlowTest {
     assertThat(second.hasJustChangedCluster()).isTrue();
     assertThat(second.elapsed()).hasSeconds(16);
     assertThat(second.figures().clusters()).isEqualTo(2);
-    assertThat(second.figures().requests().served())
-        .isPositive()
-        .isEqualTo(2 * first.figures().requests().served());
+    assertThat(second.figures().written()).isEqualTo(20);
   }
 
   @Test
-  void speakerIsWarnedBeforeLeavingClusterThatCannotBeChecked() {
+  void clusterWithoutLeaderIsHealedBeforeItIsLeft() {
     Talk talk = talk(DEMO.from(3));
     facts.add(new Fact.WritesCounted(10, 0L));
     pass(talk, 9);
     talk.onSpeakerCommand(new NemesisCommand.KillNode(NodeId.of(1), 0));
-    facts.killed(1);
+    facts.killed(1).killed(2).killed(3);
     pass(talk, 1);
 
-    assertThat(
-            SpeakerSheet.of(talk, NextClick.Cover.NONE, Messages.strict(Language.ENGLISH))
-                .next()
-                .detail())
-        .contains("Press H first", "on a new cluster");
+    talk.next();
+    pass(talk, 3);
+    assertThat(talk.isChecking()).isTrue();
+    assertThat(given).contains(new OperatorCommand.StartNode(NodeId.of(2)));
+    assertThat(reopened).isEmpty();
+
+    facts
+        .add(new Fact.NodeStarted(NodeId.of(2), 1, 0))
+        .ready(4, 2)
+        .add(new Fact.WritesCounted(12, 0L));
+    pass(talk, 2);
+    assertThat(reopened)
+        .singleElement()
+        .extracting(demo -> demo.start().figures().isChecked())
+        .isEqualTo(true);
+  }
+
+  @Test
+  void lossIsKeptAlthoughAnotherClusterIsUnchecked() {
+    TalkFigures both =
+        new TalkFigures(1, Map.of(), 10, 0, false).plus(new TalkFigures(1, Map.of(), 10, 3, true));
+
+    assertThat(both.lost()).isEqualTo(3);
+    assertThat(both.isChecked()).isFalse();
+  }
+
+  @Test
+  void questionDoesNotChangeFigureAndSkippedPartHasNone() {
+    Demo demo =
+        SampleDemo.parse(
+            """
+            {"title": "T", "parts": [
+              {"say": "A", "chapter": "One", "figure": "term", "lesson": "Skipped."},
+              {"say": "B", "chapter": "Two", "figure": "nodes"},
+              {"say": "C", "figure": "nodes", "lesson": "Seen."}]}
+            """);
+    Talk first = talk(demo.from(2));
+    pass(first, 9);
+    first.next();
+    pass(first, 1);
+    facts.killed(5);
+    pass(first, 1);
+    first.onSpeakerCommand(new NemesisCommand.Overload(2, 0));
+    facts.add(new Fact.NodeStarted(NodeId.of(5), 1, 0));
+    pass(first, 2);
+    first.next();
+    Talk second = talk(reopened.getFirst());
+    pass(second, 9);
+    assertThat(second.presenter().figure().orElseThrow().value()).hasValue(5);
+
+    assertThat(TalkLesson.allOf(demo, second.figures()))
+        .singleElement()
+        .satisfies(
+            lesson -> {
+              assertThat(lesson.rule().english()).isEqualTo("Seen.");
+              assertThat(lesson.before().value()).hasValue(5);
+              assertThat(lesson.figure().value()).hasValue(4);
+            });
+  }
+
+  @Test
+  void damageOfQuestionIsNotRepairedAutomatically() {
+    Talk talk = talk(DEMO.from(3));
+    facts.add(new Fact.SwitchChanged(SwitchName.AUTO_REPAIR, true));
+    pass(talk, 9);
+
+    assertThat(talk.onSpeakerCommand(new NemesisCommand.KillNode(NodeId.of(2), 0))).isEmpty();
+    assertThat(talk.onSpeakerCommand(NemesisCommand.ChangeState.ofPrice(NodeId.of(3), false)))
+        .containsExactly(new SetSwitch(SwitchName.AUTO_REPAIR, false));
+  }
+
+  @Test
+  void fifthLessonIsRefused() {
+    String parts = String.join(",", Collections.nCopies(5, "{\"say\": \"A\", \"lesson\": \"B\"}"));
+
+    assertThatThrownBy(
+            () -> DemoParser.parse("t.json", "{\"title\": \"T\", \"parts\": [" + parts + "]}"))
+        .hasMessageContaining("room for 4 lessons");
   }
 
   @Test

@@ -22,34 +22,33 @@ class TimeWithoutServiceTest {
     return facts.add(new Fact.ServiceUnavailable(facts.state().nowMicros()));
   }
 
-  private void assertTime(long totalSeconds, long lastSeconds, boolean isOngoing) {
+  private void assertTime(long lastSeconds, boolean isOngoing) {
     TimeWithoutService time = TimeWithoutService.of(facts.state());
-    assertThat(time.totalMicros() / SECOND).isEqualTo(totalSeconds);
     assertThat(time.lastMicros() / SECOND).isEqualTo(lastSeconds);
     assertThat(time.isOngoing()).isEqualTo(isOngoing);
   }
 
   @Test
-  void outageOutlastsElectionAndAddsUp() {
-    assertTime(0, 0, false);
+  void outageOutlastsElection() {
+    assertTime(0, false);
     fail().pause(1_100).ready(4, 2).pause(20_000).levels(4, 2, 4, 6);
-    assertTime(21, 21, true);
+    assertTime(21, true);
     facts.pause(22_000).add(new Fact.ServiceAvailable(43_100)).pause(3_000).levels(4, 2, 4, 7);
-    assertTime(43, 43, false);
+    assertTime(43, false);
     fail().pause(2_000).add(new Fact.ServiceAvailable(2_000));
-    assertTime(45, 2, false);
+    assertTime(2, false);
   }
 
   @Test
   void sleepNeitherCountsNorEndsOutage() {
     fail().pause(2_000).add(new Fact.MachinePaused(60_000)).pause(61_000).levels(1, 1, 1, 6);
-    assertTime(3, 3, true);
+    assertTime(3, true);
   }
 
   @Test
   void refusingEverythingIsNoService() {
     facts.pause(2_000).add(new Fact.ClientOperations(2_000, 0, 0, 80, 0, 0, 0, 0, 0, 0));
-    assertTime(2, 2, true);
+    assertTime(2, true);
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 
@@ -30,6 +31,7 @@ public final class SlotsPanel extends Sheet {
   private final SlotGrid live;
   private final SlotGrid reported;
   private final Label result = Labels.wrapping();
+  private final Card latest;
   private final Card takeover;
 
   public SlotsPanel(I18n i18n) {
@@ -48,13 +50,23 @@ public final class SlotsPanel extends Sheet {
             legendEntry(SlotState.HOLE, PaxosMsg.SLOT_HOLE),
             legendEntry(SlotState.NO_OP, PaxosMsg.SLOT_NO_OP));
     // The takeover is no detail, because it is what a demonstration of Paxos shows.
-    addPicture(new Card(live, key), takeover);
+    latest = new Card(live, key);
+    addPicture(latest, takeover);
   }
 
   private Label legendEntry(SlotState state, PaxosMsg text) {
     Label label = new Label("", SlotGrid.cell(state));
     label.textProperty().bind(i18n.bind(text));
     return label;
+  }
+
+  /** Shows either the last takeover, if there was one, or the latest slots. */
+  public void showOneGrid(ConsoleState state, boolean ofTakeover) {
+    show(state);
+    boolean showsTakeover = ofTakeover && takeover.isVisible();
+    Labels.setShown(takeover, showsTakeover);
+    Labels.setShown(latest, !showsTakeover);
+    pseudoClassStateChanged(PseudoClass.getPseudoClass("takeover"), showsTakeover);
   }
 
   public void show(ConsoleState state) {

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.command.SwitchForecast;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
@@ -64,7 +65,7 @@ record TrafficModel(
     return new TrafficModel(
         traffic,
         traffic == null ? null : findComparableFlip(state, traffic.total().offered()),
-        traffic == null ? List.of() : findChips(state.degradation(), traffic),
+        traffic == null ? List.of() : findChips(state, traffic),
         describeGateway(state, traffic),
         findOutcomes(state, traffic));
   }
@@ -82,6 +83,10 @@ record TrafficModel(
         .filter(each -> showsStale || each != RequestOutcome.STALE)
         .filter(each -> hasUnsent || each != RequestOutcome.NOT_SENT)
         .toList();
+  }
+
+  TrafficModel withoutComparison() {
+    return new TrafficModel(traffic, null, chips, note, outcomes);
   }
 
   RequestRates total() {
@@ -142,12 +147,19 @@ record TrafficModel(
         : flip;
   }
 
-  private static List<Chip> findChips(DegradationState degradation, TrafficSummary traffic) {
+  private static List<Chip> findChips(ConsoleState state, TrafficSummary traffic) {
+    DegradationState degradation = state.degradation();
+    // "Read-only" would promise reads.
+    boolean refusesAll =
+        state.service().marginKnown()
+            && state.service().margin() < 0
+            && traffic.total().refused() > 0
+            && traffic.total().served() + traffic.total().stale() == 0;
     List<Chip> chips = new ArrayList<>();
     for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
       degradation
           .switchOf(degradeSwitch)
-          .filter(DegradationState.SwitchState::isTurnedOn)
+          .filter(turned -> turned.isTurnedOn() && (turned.isForced() || !refusesAll))
           .ifPresent(
               turned ->
                   chips.add(
@@ -160,6 +172,11 @@ record TrafficModel(
     for (RequestPriority priority : RequestPriority.values()) {
       Stream refused = new Stream(priority, RequestOutcome.REFUSED);
       findMainReason(priority, degradation, traffic)
+          .map(
+              reason ->
+                  refusesAll
+                      ? DegradationFormatter.of(TreatmentCause.NO_QUORUM).capitalised()
+                      : reason)
           .filter(
               reason ->
                   chips.stream()

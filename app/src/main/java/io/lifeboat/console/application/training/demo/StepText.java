@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.training.speaker;
+package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Words a step that has not run yet, with roles in place of nodes: "kill the leader". */
-final class StepText {
+public final class StepText {
   private StepText() {}
 
   /** An argument for a message. */
-  static Object of(Step step) {
+  public static Object of(Step step) {
     // Commands have texts already. Each target gets a stand-in node, which its role then replaces.
     Map<NodeId, Object> roles = new HashMap<>();
     StepOrder order =

@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.training.speaker;
+package io.lifeboat.console.application.training.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,9 +6,6 @@ import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.SpeakerMsg;
-import io.lifeboat.console.application.training.demo.BuiltInDemos;
-import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.demo.DemoParser;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
