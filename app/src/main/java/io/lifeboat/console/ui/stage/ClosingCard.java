@@ -25,6 +25,7 @@ final class ClosingCard extends VBox {
   ClosingCard(I18n i18n) {
     this.i18n = i18n;
     setId("closing-card");
+    new TextFit(62, 32).apply(this, widthProperty());
     setVisible(false);
   }
 

@@ -15,24 +15,15 @@ import io.lifeboat.console.ui.pages.data.log.SlotsPanel;
 import io.lifeboat.console.ui.pages.data.replicas.ReplicasPicture;
 import io.lifeboat.console.ui.pages.degradation.SwitchedTraffic;
 import io.lifeboat.console.ui.pages.degradation.traffic.StreamsPicture;
-import java.util.List;
-import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 
 /** Puts one of the stage's pictures into the window, and draws it. */
 final class StagePictures {
-  /** The room that a picture needs, in units of its text size. */
-  private record Ems(double width, double height) {}
-
-  private static final Ems WHOLE = new Ems(85, 37);
-  private static final Ems STREAMS = new Ems(48, 20);
-  private static final Ems ONE_GRID = new Ems(56, 17);
-
-  /** The text sizes that the style sheet has, in pixels. */
-  private static final List<Integer> SIZES =
-      List.of(11, 12, 13, 15, 16, 18, 20, 22, 26, 30, 36, 44);
+  private static final TextFit WHOLE = new TextFit(85, 37);
+  private static final TextFit STREAMS = new TextFit(48, 20);
+  private static final TextFit ONE_GRID = new TextFit(56, 17);
 
   private final PresentationHost host;
   private final Lazy<FigureColumn> figures;
@@ -68,22 +59,8 @@ final class StagePictures {
     return fitText(panel, WHOLE);
   }
 
-  /** A projector has few pixels or many, and the audience sits equally far from it. */
-  private <T extends Region> T fitText(T view, Ems ems) {
-    view.setMinSize(0, 0);
-    Runnable fit =
-        () -> {
-          double px = Math.min(host.stage().getWidth() / ems.width, view.getHeight() / ems.height);
-          int size = SIZES.stream().filter(each -> each <= px).reduce(SIZES.getFirst(), Math::max);
-          SIZES.forEach(
-              each ->
-                  view.pseudoClassStateChanged(
-                      PseudoClass.getPseudoClass("px" + each), each == size));
-        };
-    view.getStyleClass().add("stage-picture");
-    view.heightProperty().subscribe(fit);
-    host.stage().widthProperty().subscribe(fit);
-    return view;
+  private <T extends Region> T fitText(T view, TextFit fit) {
+    return fit.apply(view, host.stage().widthProperty());
   }
 
   StagePicture picture() {
