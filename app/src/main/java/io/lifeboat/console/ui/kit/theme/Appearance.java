@@ -14,10 +14,20 @@ public final class Appearance {
   /** The text scale in a presentation, legible from the back row. */
   private static final double PRESENTED = 1.5;
 
+  /** In a smaller window than this, a presentation's text shrinks in proportion. */
+  private static final double STAGE_WIDTH = 1280;
+
+  private static final double STAGE_HEIGHT = 720;
+
   private final ObjectProperty<Theme> theme;
   private final DoubleProperty textScale;
   private double ordinaryScale;
   private boolean presenting;
+
+  /** The text scale of a presentation in a window that is large enough. */
+  private double presentedScale = PRESENTED;
+
+  private double windowShare = 1;
 
   public Appearance(Theme theme, double textScale) {
     this.theme = new SimpleObjectProperty<>(this, "theme", theme);
@@ -54,7 +64,24 @@ public final class Appearance {
     }
     presenting = on;
     theme.set(theme.get().withContrast(on));
-    textScale.set(on ? Math.max(PRESENTED, ordinaryScale) : ordinaryScale);
+    presentedScale = Math.max(PRESENTED, ordinaryScale);
+    textScale.set(on ? fittedScale() : ordinaryScale);
+  }
+
+  /** Fits a presentation's text to its window, so that the caption leaves room for the picture. */
+  public void setWindowSize(double width, double height) {
+    double share = Math.min(1, Math.min(width / STAGE_WIDTH, height / STAGE_HEIGHT));
+    if (share > 0 && share != windowShare) {
+      windowShare = share;
+      if (presenting) {
+        textScale.set(fittedScale());
+      }
+    }
+  }
+
+  /** It changes in steps, because each change styles the whole window again. */
+  private double fittedScale() {
+    return rounded(presentedScale * windowShare);
   }
 
   /** The text size outside of a presentation. */
@@ -79,6 +106,11 @@ public final class Appearance {
   }
 
   private void scaleTo(double scale) {
-    textScale.set(Math.clamp(Math.round(scale * 10) / 10.0, SMALLEST, LARGEST));
+    presentedScale = rounded(scale) / windowShare;
+    textScale.set(rounded(scale));
+  }
+
+  private static double rounded(double scale) {
+    return Math.clamp(Math.round(scale * 10) / 10.0, SMALLEST, LARGEST);
   }
 }
