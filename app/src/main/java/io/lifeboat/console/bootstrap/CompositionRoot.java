@@ -34,6 +34,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javafx.animation.PauseTransition;
+import javafx.scene.Scene;
 import javafx.stage.Stage;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
@@ -150,7 +151,8 @@ public final class CompositionRoot {
 
   /** The window that shows this console; null before it opens. */
   @Nullable Stage stage() {
-    return window.scene().getWindow() instanceof Stage stage ? stage : null;
+    Scene scene = window.scene();
+    return scene != null && scene.getWindow() instanceof Stage stage ? stage : null;
   }
 
   /** Other windows start in the language and the theme of this one. */

@@ -286,7 +286,7 @@ public final class ConsoleApplication {
             new CompositionRoot.Environment(
                 dialogs, new NativeFilePicker(), preferencesStore.siblingFile(POLICIES), runner),
             preferences);
-    dialogs.setOwner(stage, console.i18n());
+    dialogs.setOwner(console.window()::dialogOwner, console.i18n());
     Thread.setDefaultUncaughtExceptionHandler(console::onUncaughtError);
     Thread.currentThread().setUncaughtExceptionHandler(console::onUncaughtError);
     connect(next, console, drillController, preferences);
@@ -301,14 +301,10 @@ public final class ConsoleApplication {
     } else if (speaker != null) {
       console.choices().keepPlace();
     }
-    boolean staysFullScreen = speaker != null && stage.isFullScreen();
     console.open(
         stage,
         tour ? preferences : preferences.withTourSeen(true),
         sessions.hasBackgroundSession() ? this::returnToOwnCluster : this::quit);
-    if (staysFullScreen) {
-      stage.setFullScreen(true); // JavaFX leaves the full screen when the scene changes.
-    }
     if (selection != null) {
       console.window().select(selection);
     }
@@ -528,6 +524,9 @@ public final class ConsoleApplication {
           if (session == null) {
             closeAndExit(was.stage(), true);
             return;
+          }
+          if (session.demo() == null && was.console().display().presentingProperty().get()) {
+            was.stage().setFullScreen(false); // The full screen belonged to the stage.
           }
           OpenSession shown = show(session, was.stage(), chosen);
           RuntimeException why = failed.get();

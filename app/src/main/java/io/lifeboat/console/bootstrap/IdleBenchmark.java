@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import javafx.stage.Stage;
@@ -48,7 +49,9 @@ public final class IdleBenchmark implements BenchmarkRunner.Benchmark {
   public void run(CompositionRoot console, Stage stage, Path recordings, Sleeper sleeper)
       throws InterruptedException {
     FxThread.later(
-        () -> console.window().scene().addPostLayoutPulseListener(pulses::incrementAndGet));
+        () ->
+            Objects.requireNonNull(console.window().scene())
+                .addPostLayoutPulseListener(pulses::incrementAndGet));
     result.accept(measure(console, stage, sleeper));
   }
 

@@ -87,7 +87,7 @@ public final class RecordingApplication {
         windows.openWindows().isEmpty() ? null : windows.openWindows().getFirst();
     I18n i18n = first == null ? new I18n(preferences.language()) : first.i18n();
     StageDialogs dialogs = new StageDialogs();
-    dialogs.setOwner(first == null ? null : first.stage(), i18n);
+    dialogs.setOwner(() -> first == null ? null : first.stage(), i18n);
     String headline = i18n.text(UiMsg.ERROR_UNCAUGHT_REPLAY);
     dialogs.showError(
         Failure.CONSOLE.code(),
@@ -103,7 +103,7 @@ public final class RecordingApplication {
   private void showOpenError(Preferences preferences, IOException e) {
     StageDialogs dialogs = new StageDialogs();
     I18n i18n = new I18n(preferences.language());
-    dialogs.setOwner(null, i18n);
+    dialogs.setOwner(() -> null, i18n);
     dialogs.showError(
         Failure.OPEN_RECORDING.code(),
         i18n.text(UiMsg.ERROR_OPEN_RECORDING),

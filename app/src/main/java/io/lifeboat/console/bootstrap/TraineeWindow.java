@@ -57,7 +57,7 @@ final class TraineeWindow {
             new WindowSetup(new WindowRole.TeamMember(drills), http, null),
             new CompositionRoot.Environment(dialogs, new NativeFilePicker(), policies, runner),
             this.preferences);
-    dialogs.setOwner(stage, console.i18n());
+    dialogs.setOwner(() -> stage, console.i18n());
     exercise.addListener(
         () -> FxThread.later(() -> console.window().showExercise(exercise.localStatus())));
     exercise.nameLocalTrainee(drills.name());

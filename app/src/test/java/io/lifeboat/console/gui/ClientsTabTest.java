@@ -189,7 +189,7 @@ class ClientsTabTest extends GuiTest {
 
     cluster.tell(new Fact.ServiceAvailable(43_000));
     await("its end", () -> stageCaption().equals("without service, last time"));
-    press(KeyCode.RIGHT);
+    pressAfterPause(KeyCode.RIGHT);
     await("the card", () -> isThere("closing-card"));
     assertThat(textOf("closing-figure-1")).isEqualTo("43 s");
     assertNothingIsCut("clients-closing");

@@ -25,7 +25,7 @@ class ErrorDialogTest {
         WaitForAsyncUtils.asyncFx(
                 () -> {
                   StageDialogs dialogs = new StageDialogs();
-                  dialogs.setOwner(null, new I18n(Language.CHINESE));
+                  dialogs.setOwner(() -> null, new I18n(Language.CHINESE));
                   dialogs.showError("LB-001", "headline", "detail", () -> closed.complete(true));
                   DialogPane pane =
                       (DialogPane) Window.getWindows().getLast().getScene().lookup("#error-dialog");

@@ -66,6 +66,7 @@ import org.testfx.util.WaitForAsyncUtils;
 abstract class GuiTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final Duration GLANCE = Duration.ofMillis(20);
+  private static final Duration SPEAKERS_PAUSE = Duration.ofMillis(600);
 
   /** Pictures are for a person to look at, who asks for them: -Dscreenshots=true. */
   private static final boolean TAKES_SHOTS = Boolean.getBoolean("screenshots");
@@ -508,6 +509,13 @@ abstract class GuiTest {
       keyboard.releaseNoWait(key);
     }
     WaitForAsyncUtils.waitForFxEvents();
+  }
+
+  /** Presses a forward key as a speaker does, who lets the audience see a part first. */
+  void pressAfterPause(KeyCode forward) throws Exception {
+    awaitFrames();
+    org.awaitility.Awaitility.await().pollDelay(SPEAKERS_PAUSE).until(() -> true);
+    press(forward);
   }
 
   void await(String what, BooleanSupplier condition) {

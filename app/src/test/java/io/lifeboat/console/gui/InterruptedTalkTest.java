@@ -105,7 +105,7 @@ class InterruptedTalkTest extends GuiTest {
     Collections.shuffle(asked, random);
     SeenFigures figures = new SeenFigures(this, demo);
     await("the title", () -> isThere("title-card"));
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
 
     for (int number = 1; number <= parts; number++) {
       assertPart(number, "reached");

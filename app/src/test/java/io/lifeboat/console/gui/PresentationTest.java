@@ -215,20 +215,20 @@ class PresentationTest extends GuiTest {
       assertThat(isThere(id)).as(id).isFalse();
     }
     shot("demo-en");
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
     await("the leader killed", () -> cluster.asked().contains(new KillNode(N1, 0)));
     awaitLeader(NodeId.of(2));
     cluster.tell(new Fact.ServiceUnavailable(state().nowMicros() - 600_000));
     cluster.tell(new Fact.ServiceAvailable(600));
     await("the measured time", () -> textOf("stage-unserved").endsWith("ms"));
-    press(KeyCode.RIGHT);
+    pressAfterPause(KeyCode.RIGHT);
     await("the third part", () -> textOf("caption-title").startsWith("n2 has taken over"));
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
     await("slow motion", () -> textOf("caption-line").contains("times slower"));
     press(KeyCode.PAGE_UP);
     await("it says so", () -> textOf("caption-line").endsWith("as it was earlier"));
     await("one part back", () -> textOf("caption-title").startsWith("n2 has taken over"));
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
     await("and on again", () -> textOf("caption-line").contains("4 of 6"));
     press(KeyCode.SPACE);
     await("held", () -> textOf("caption-line").contains("paused"));
@@ -297,7 +297,7 @@ class PresentationTest extends GuiTest {
     assertThat(onFx(() -> textOf("caption-title"))).doesNotContain("crown");
     assertThat(cluster.asked()).containsExactly(new KillNode(N1, 0));
     awaitLeader(NodeId.of(2));
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
     await("the card", () -> textOf("title-card-line").equals("Preparing part 1 of 6…"));
     assertThat(reopened).extracting(demo -> demo.start().part()).containsExactly(1);
   }
@@ -312,16 +312,16 @@ class PresentationTest extends GuiTest {
 
     press(KeyCode.TAB);
     await("the replicas", () -> isThere("stage-replicas"));
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
     await("the part", () -> isThere("stage-logs") && textOf("caption-line").contains("1 of 12"));
     press(KeyCode.B);
     await("black", () -> isThere("black-stage"));
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
     await("light", () -> !isThere("black-stage"));
     press(KeyCode.ESCAPE);
     await("the chooser", () -> isThere("present-resume") && isThere("present-chapter-6"));
     shot("chooser-in-talk");
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
 
     await("the stage", () -> !isThere("stage-chooser"));
     assertThat(onFx(() -> textOf("caption-line"))).contains("1 of 12");
@@ -404,7 +404,7 @@ class PresentationTest extends GuiTest {
     cluster.tell(
         new Fact.FaultChanged(
             "f1", FaultKind.KILL, List.of(NodeId.of(4)), FaultPhase.COMPLETED, null, null));
-    press(KeyCode.RIGHT);
+    pressAfterPause(KeyCode.RIGHT);
     await(
         "n4 runs",
         () -> textOf("caption-title").equals("One part.") && describe("n4").contains("Follower"));
@@ -412,11 +412,11 @@ class PresentationTest extends GuiTest {
     cluster.submit(new KillNode(N1, 0));
     awaitLeader(NodeId.of(2));
 
-    press(KeyCode.RIGHT);
+    pressAfterPause(KeyCode.RIGHT);
     await("the card", () -> isThere("closing-card"));
     assertThat(onFx(() -> isThere("closing-figure-1"))).as("the part taught no figure").isFalse();
     shot("closing-card");
-    press(KeyCode.RIGHT);
+    pressAfterPause(KeyCode.RIGHT);
     assertThat(onFx(() -> isThere("closing-card"))).as("it stays").isTrue();
     press(KeyCode.ESCAPE);
     await("the window", () -> !isThere("closing-card") && isThere("rail"));

@@ -1,12 +1,18 @@
 package io.lifeboat.console.gui;
 
+import static javafx.scene.input.KeyEvent.KEY_PRESSED;
+import static javafx.scene.input.KeyEvent.KEY_RELEASED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import com.sun.glass.ui.HeadlessFocus;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.SpeakerMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoParser;
@@ -16,15 +22,24 @@ import io.lifeboat.console.ui.stage.speaker.SpeakerWindow;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javafx.event.Event;
+import javafx.event.EventType;
 import javafx.scene.Parent;
+import javafx.scene.control.TextField;
 import javafx.scene.image.Image;
 import javafx.scene.image.ImageView;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The speaker's window next to a stage on a scripted cluster. */
 class SpeakerViewTest extends GuiTest {
@@ -110,14 +125,14 @@ class SpeakerViewTest extends GuiTest {
     assertThat(find("speaker-kill-leader").isDisabled()).isTrue();
     awaitStageOn(PROJECTOR);
 
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
     await("its steps", () -> textOf("speaker-next-detail").equals("Steps: kill the leader."));
     assertThat(textOf("speaker-place")).isEqualTo("part 1 of 3");
     assertThat(textOf("speaker-notes")).isEqualTo("Smile.");
     await("the clock", () -> !textOf("speaker-clock").equals("0:00"));
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
     await("part 2", () -> textOf("speaker-place").equals("part 2 of 3"));
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
     await("the reason", () -> textOf("speaker-problem").startsWith("“unfreeze n9” failed"));
     assertThat(textOf("speaker-next")).isEqualTo("The closing card");
     shot("speaker-problem");
@@ -152,7 +167,7 @@ class SpeakerViewTest extends GuiTest {
     await("its price", () -> textOf("speaker-next-detail").contains("part 1 on a new cluster"));
     assertThat(cluster.asked()).contains(new NemesisCommand.KillNode(NodeId.of(1), 0));
     await("the focus", () -> view().isFocused());
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
 
     await("the return", () -> textOf("speaker-next").equals("Preparing part 1…"));
   }
@@ -176,6 +191,222 @@ class SpeakerViewTest extends GuiTest {
     press(KeyCode.ESCAPE);
 
     await("the next click", () -> textOf("speaker-next").startsWith("Close the chooser"));
+  }
+
+  private boolean isInView(String id) {
+    return isThere(id) && find(id).getScene().getWindow().equals(view());
+  }
+
+  private void giveFocus(boolean toStage) throws Exception {
+    onFx(
+        () -> {
+          HeadlessFocus.giveTo(toStage ? stage() : (Stage) view());
+          return null;
+        });
+    await("the focus", () -> stage().isFocused() == toStage && view().isFocused() != toStage);
+  }
+
+  private void assertOnlyViewShows(String id, Language language) throws Exception {
+    await(id + " in the view", () -> isInView(id));
+    awaitFrames();
+    shot("speaker-" + id + "-" + language);
+    assertThat(onFx(() -> find("caption").isDisabled())).as("the stage is dimmed").isFalse();
+    assertThat(onFx(() -> Clipping.in(view().getScene()))).as(id).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ENGLISH, true", "CHINESE, false"})
+  void overlaysOpenInViewAndTakeKeysOfEitherWindow(Language language, boolean onStage)
+      throws Exception {
+    presentFirstPart();
+    language(language);
+
+    giveFocus(onStage);
+    press(KeyCode.ESCAPE);
+    assertOnlyViewShows("stage-chooser", language);
+    giveFocus(onStage);
+    press(KeyCode.X);
+    pressAfterPause(KeyCode.PAGE_DOWN);
+    await("the chooser closed", () -> !isThere("stage-chooser"));
+    assertThat(cluster.asked()).as("keys behind the chooser").isEmpty();
+
+    type("?");
+    assertOnlyViewShows("help", language);
+    giveFocus(onStage);
+    press(KeyCode.ESCAPE);
+    await("the keys closed", () -> !isThere("help") && !isThere("stage-chooser"));
+
+    press(KeyCode.F1);
+    assertOnlyViewShows("glossary", language);
+    giveFocus(onStage);
+    press(KeyCode.ESCAPE);
+    await("the glossary closed", () -> !isThere("glossary") && !isThere("stage-chooser"));
+
+    press(KeyCode.SHORTCUT, KeyCode.K);
+    await("the palette in the view", () -> isInView("palette"));
+    shot("speaker-palette-" + language);
+    giveFocus(onStage);
+    press(KeyCode.X);
+    press(KeyCode.M);
+    await("the text", () -> ((TextField) find("palette-field")).getText().equals("xm"));
+    press(KeyCode.ESCAPE);
+    await("the palette closed", () -> !isThere("palette") && !isThere("stage-chooser"));
+    assertThat(cluster.asked()).isEmpty();
+  }
+
+  @Test
+  void openChooserFollowsViewThatClosesAndOpens() throws Exception {
+    presentFirstPart();
+    press(KeyCode.ESCAPE);
+    await("the chooser", () -> isInView("stage-chooser"));
+
+    press(KeyCode.M);
+    await(
+        "the chooser on the stage",
+        () ->
+            speaker.shown().isEmpty() && isThere("stage-chooser") && find("caption").isDisabled());
+    assertThat(onFx(() -> stage().getScene().getFocusOwner().getId())).isEqualTo("present-resume");
+    press(KeyCode.M);
+    await(
+        "the chooser in the view", () -> speaker.shown().isPresent() && isInView("stage-chooser"));
+    press(KeyCode.SPACE);
+
+    await("the talk", () -> !isThere("stage-chooser"));
+  }
+
+  @Test
+  void refusalAndQuestionBeforeDataLossStayOffProjector() throws Exception {
+    presentFirstPart();
+
+    for (KeyCode node : List.of(KeyCode.DIGIT1, KeyCode.DIGIT2, KeyCode.DIGIT3)) {
+      press(node);
+      press(KeyCode.K);
+    }
+    await("no majority", () -> console().display().latest().service().margin() < 0);
+    press(KeyCode.DIGIT4);
+    press(KeyCode.T);
+    await("the refusal", () -> isThere("speaker-message"));
+    assertThat(isThere("message")).isFalse();
+    openByPalette("Recover quorum from n4");
+    assertOnlyViewShows("recover-question", Language.ENGLISH);
+    click("recover-confirm");
+
+    await("the command", () -> cluster.asked().contains(new RecoverQuorum(NodeId.of(4))));
+  }
+
+  @Test
+  void questionAboutWindowAndDialogsStayOffProjector() throws Exception {
+    presentFirstPart();
+
+    onFx(
+        () -> {
+          console().window().confirm(Text.of(ClassMsg.QUIT_ASK), ClassMsg.QUIT, () -> {});
+          return null;
+        });
+
+    assertOnlyViewShows("window-question", Language.ENGLISH);
+    assertThat(onFx(() -> console().window().dialogOwner())).isSameAs(onFx(this::view));
+    press(KeyCode.ESCAPE);
+    await("the talk", () -> !isThere("window-question") && !isThere("stage-chooser"));
+  }
+
+  @Test
+  @DisabledOnOs(OS.MAC)
+  void stageIsRaisedAgainWhenItLosesFocus() throws Exception {
+    present(DemoParser.parse("talk.json", TALK).from(1));
+    await("the full screen", () -> stage().isFullScreen() && stage().isAlwaysOnTop());
+    List<Boolean> levels = new CopyOnWriteArrayList<>();
+
+    giveFocus(true);
+    onFx(() -> stage().alwaysOnTopProperty().subscribe((_, is) -> levels.add(is)));
+    giveFocus(false);
+
+    assertThat(levels).containsExactly(false, true);
+    press(KeyCode.F11);
+    await("an ordinary window", () -> !stage().isFullScreen() && !stage().isAlwaysOnTop());
+    press(KeyCode.F11);
+    await("the full screen again", () -> stage().isAlwaysOnTop());
+    press(KeyCode.M);
+    await("only the stage", () -> speaker.shown().isEmpty() && !stage().isAlwaysOnTop());
+  }
+
+  /** Sends the events at once, because a busy machine would turn a double click into two clicks. */
+  private void sendForward(List<EventType<KeyEvent>> types) throws Exception {
+    onFx(
+        () -> {
+          for (EventType<KeyEvent> type : types) {
+            Event.fireEvent(
+                view().getScene(),
+                new KeyEvent(type, "", "", KeyCode.PAGE_DOWN, false, false, false, false));
+            console().window().drawNow();
+          }
+          return null;
+        });
+  }
+
+  private void assertPartStays(String caption) throws Exception {
+    await(caption, () -> textOf("caption-title").equals(caption));
+    Awaitility.await()
+        .during(Duration.ofMillis(600))
+        .until(() -> onFx(() -> textOf("caption-title").equals(caption)));
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
+  void doubleClickAndHeldKeyGoOnePartEach(Language language) throws Exception {
+    String talk =
+        """
+        {"title": "T", "parts": [{"say": "1"}, {"say": "2"}, {"say": "3"}, {"say": "4"}]}
+        """;
+    present(DemoParser.parse("talk.json", talk).from(1));
+    language(language);
+    assertPartStays("1");
+
+    sendForward(List.of(KEY_PRESSED, KEY_RELEASED, KEY_PRESSED, KEY_RELEASED));
+    assertPartStays("2");
+    for (int repeat = 0; repeat < 15; repeat++) {
+      sendForward(List.of(KEY_PRESSED));
+      Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(100));
+    }
+    sendForward(List.of(KEY_RELEASED));
+    assertPartStays("3");
+    press(KeyCode.ESCAPE);
+    await("the chooser", () -> isThere("stage-chooser"));
+    sendForward(List.of(KEY_PRESSED, KEY_RELEASED, KEY_PRESSED, KEY_RELEASED));
+    await("the chooser closed", () -> !isThere("stage-chooser"));
+    assertPartStays("3");
+
+    press(KeyCode.PAGE_DOWN);
+    assertPartStays("4");
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
+  void textShrinksWithStageOnOneScreen(Language language) throws Exception {
+    screens = List.of(new Area(0, 0, 1920, 1080));
+    present(BuiltInDemos.load("three-mechanisms").from(1));
+    language(language);
+    await(
+        "part 1",
+        () -> stage().isFullScreen() && isThere("stage-replicas") && !isThere("title-card"));
+    awaitFrames();
+    double full = onFx(() -> find("caption").getLayoutBounds().getHeight());
+
+    press(KeyCode.M);
+
+    await("a small stage", () -> !stage().isFullScreen() && stage().getWidth() < 1100);
+    for (String picture : List.of("stage-replicas", "stage-traffic", "stage-logs")) {
+      await(picture, () -> isThere(picture));
+      awaitFrames();
+      awaitFrames();
+      shot("small-" + picture + "-" + language);
+      assertThat(onFx(() -> find("caption").getLayoutBounds().getHeight()))
+          .isLessThan(0.22 * stage().getHeight());
+      assertThat(onFx(() -> Clipping.in(stage().getScene()))).as(picture).isEmpty();
+      press(KeyCode.TAB);
+    }
+    press(KeyCode.M);
+    await("the full size", () -> find("caption").getLayoutBounds().getHeight() == full);
   }
 
   @Test

@@ -7,7 +7,10 @@ import io.lifeboat.console.application.training.demo.DemoParser;
 import io.lifeboat.console.bootstrap.VisitedConsole;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javafx.event.Event;
+import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +68,7 @@ class SpeakerWindowTest extends GuiTest {
     assertThat(placeOfStage()).isEqualTo(place);
     press(KeyCode.ESCAPE);
     await("the chooser", () -> isThere("present-resume"));
+    assertThat(onFx(() -> find("present-resume").getScene().getWindow())).isSameAs(view);
     press(KeyCode.ESCAPE);
     await("the console", () -> isThere("heal-all") && !view.isShowing());
   }
@@ -72,10 +76,52 @@ class SpeakerWindowTest extends GuiTest {
   @Test
   void fullScreenStaysOverChangeOfCluster() throws Exception {
     present(false);
+    Scene scene = onFx(() -> stage().getScene());
+    AtomicBoolean hasLeft = new AtomicBoolean();
+    onFx(() -> stage().fullScreenProperty().subscribe((_, _) -> hasLeft.set(true)));
 
     press(KeyCode.N);
 
     await("part 2", () -> textOf("caption-title").equals("Two") && stage().isFullScreen());
+    assertThat(onFx(() -> stage().getScene())).isSameAs(scene);
+    assertThat(hasLeft).isFalse();
+  }
+
+  @Test
+  void earlierClusterLeavesNothingOnScene() throws Exception {
+    present(false);
+    press(KeyCode.L);
+    press(KeyCode.N);
+    await("part 2", () -> textOf("caption-title").equals("Two") && !isThere("title-card"));
+    assertThat(onFx(() -> find("caption").getScene().getRoot().getCursor())).isNull();
+    assertThat(onFx(() -> stage().getScene().getCursor())).isNull();
+
+    // A second listener would switch it back.
+    press(KeyCode.F11);
+
+    await("a window", () -> !stage().isFullScreen());
+    press(KeyCode.ESCAPE);
+    await("the chooser", () -> isThere("present-resume"));
+    click("present-cancel");
+    await("the console", () -> isThere("heal-all"));
+    assertThat(onFx(() -> stage().getScene().getRoot().getLayoutBounds().getWidth()))
+        .isEqualTo(stage().getScene().getWidth());
+  }
+
+  @Test
+  void keyWorksWhileNoNodeHasFocus() throws Exception {
+    present(true);
+
+    onFx(
+        () -> {
+          Event.fireEvent(
+              stage().getScene(),
+              new KeyEvent(
+                  KeyEvent.KEY_TYPED, "b", "", KeyCode.UNDEFINED, false, false, false, false));
+          return null;
+        });
+
+    await("black", () -> isThere("black-stage"));
   }
 
   @Test

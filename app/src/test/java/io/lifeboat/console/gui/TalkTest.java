@@ -118,7 +118,7 @@ class TalkTest extends GuiTest {
     playPrelude(new Random(SEED + name.hashCode()));
     click("present-" + name);
     await("the title", () -> isThere("title-card"));
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
     int parts = BuiltInIncidents.load(name).demo().parts().size();
     for (int number = 1; number <= parts; number++) {
       awaitPart(" · " + number + " of " + parts, name);
@@ -130,7 +130,7 @@ class TalkTest extends GuiTest {
       }
       Awaitility.await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
       shot("talk-%s-%02d".formatted(name, number));
-      press(KeyCode.PAGE_DOWN);
+      pressAfterPause(KeyCode.PAGE_DOWN);
     }
     await("the card", () -> isThere("closing-card"));
     shot("talk-" + name + "-card");
@@ -178,7 +178,7 @@ class TalkTest extends GuiTest {
     click("present-" + name);
     await("the stage", () -> clusters.size() == 2 && isThere("title-card"));
     shot("talk-" + name + "-00");
-    press(KeyCode.PAGE_DOWN);
+    pressAfterPause(KeyCode.PAGE_DOWN);
     List<Demo.Part> parts = BuiltInDemos.load(name).parts();
     List<Predicate<ConsoleState>> claims = Objects.requireNonNull(CaptionClaims.ALL.get(name));
     assertThat(claims).hasSameSizeAs(parts);

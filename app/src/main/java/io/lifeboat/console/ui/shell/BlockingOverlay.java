@@ -7,7 +7,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.css.PseudoClass;
 import javafx.event.EventDispatcher;
-import javafx.scene.Scene;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
@@ -20,7 +20,7 @@ final class BlockingOverlay extends StackPane {
   private final Label label = Labels.plain("overlay-words");
   private final StringProperty note = new SimpleStringProperty("");
 
-  BlockingOverlay(String id, Scene scene, I18n i18n) {
+  BlockingOverlay(String id, Node root, I18n i18n) {
     this.i18n = i18n;
     setId(id);
     getStyleClass().add("veil");
@@ -28,9 +28,9 @@ final class BlockingOverlay extends StackPane {
     label.setWrapText(true);
     getChildren().add(label);
     setVisible(false);
-    // Consuming an event in one filter does not hide it from the scene's other filters.
-    EventDispatcher usual = scene.getEventDispatcher();
-    scene.setEventDispatcher(
+    // Consuming an event in one filter does not hide it from the root's other filters.
+    EventDispatcher usual = root.getEventDispatcher();
+    root.setEventDispatcher(
         (event, tail) ->
             isVisible() && event instanceof KeyEvent ? null : usual.dispatchEvent(event, tail));
   }

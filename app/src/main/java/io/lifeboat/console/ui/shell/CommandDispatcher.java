@@ -26,23 +26,19 @@ import io.lifeboat.console.ui.stage.Presentation;
 import io.lifeboat.console.ui.stage.StageKeys;
 import io.lifeboat.console.ui.stage.speaker.SpeakerWindow;
 import io.lifeboat.console.ui.stage.speaker.StageLink;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
-import javafx.scene.Scene;
+import javafx.scene.Node;
 import javafx.stage.Stage;
-import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the window commands that come from keys, buttons and the palette. */
 final class CommandDispatcher {
-  private static final Set<ShellCommand> OVERLAYS =
-      Set.of(ShellCommand.PALETTE, ShellCommand.HELP, ShellCommand.GLOSSARY);
-
   private final ViewContext context;
   private final WindowRole role;
-  private final Scene scene;
+  private final Node root;
   private final Parts parts;
   private final StageParts stage;
   private final StageKeys stageKeys;
@@ -63,18 +59,19 @@ final class CommandDispatcher {
 
   /** Listens to the keys of the window. */
   CommandDispatcher(
-      ViewContext context, WindowRole role, Scene scene, Parts parts, StageParts stage) {
+      ViewContext context, WindowRole role, Node root, Parts parts, StageParts stage) {
     this.context = context;
     this.role = role;
-    this.scene = scene;
+    this.root = root;
     this.parts = parts;
     this.stage = stage;
     stageKeys =
         new StageKeys(
             stage.presentation,
+            parts.overlays::isFormOpen,
             context.display(),
             context.actions()::submit,
-            text -> showToSpeaker(context.i18n().text(text)),
+            text -> showMessage(context.i18n().text(text)),
             () -> run(ShellCommand.HEAL_ALL));
     WindowKeyHandler keys =
         new WindowKeyHandler(
@@ -85,14 +82,16 @@ final class CommandDispatcher {
             this::injectByKey,
             this::handleEscape,
             stageKeys);
-    keys.listenTo(scene);
+    keys.listenTo(root);
+    keys.listenTo(parts.overlays.layer().inView());
     parts.panels.registry().setOnDetach(keys::listenTo);
   }
 
   /** What a speaker's window needs of this one. */
   StageLink stageLink() {
     return new StageLink(
-        scene,
+        root.getScene(),
+        parts.overlays.layer(),
         context.display(),
         stage.presentation,
         stageKeys,
@@ -109,6 +108,11 @@ final class CommandDispatcher {
     return stage.presentation.isBlack() ? NextClick.Cover.BLACK : NextClick.Cover.NONE;
   }
 
+  /** Called after each drawing of the window. */
+  void onDrawn() {
+    stageKeys.onDrawn();
+  }
+
   void setSpeaker(SpeakerWindow window) {
     speaker = window;
   }
@@ -123,10 +127,6 @@ final class CommandDispatcher {
   }
 
   void run(ShellCommand command) {
-    if (OVERLAYS.contains(command) && scene.getWindow() instanceof Stage window) {
-      // The key may have been pressed in the window of a detached panel.
-      window.requestFocus();
-    }
     switch (command) {
       case FREEZE -> {
         if (!stage.presentation.togglePause()) {
@@ -167,7 +167,7 @@ final class CommandDispatcher {
       case SWAP_SCREENS -> withSpeaker(this::swapScreens);
       case SAVE_PICTURE -> savePicture();
       case FULL_SCREEN -> {
-        if (scene.getWindow() instanceof Stage window) {
+        if (root.getScene().getWindow() instanceof Stage window) {
           window.setFullScreen(!window.isFullScreen());
         }
       }
@@ -213,22 +213,12 @@ final class CommandDispatcher {
 
   private void swapScreens(SpeakerWindow window) {
     if (!window.swap()) {
-      showToSpeaker(context.i18n().text(SpeakerMsg.ONE_SCREEN));
+      showMessage(context.i18n().text(SpeakerMsg.ONE_SCREEN));
     }
   }
 
   private void savePicture() {
-    Optional<Window> own = Optional.ofNullable(speaker).flatMap(SpeakerWindow::shown);
-    stage.pictures.save(own.orElse(scene.getWindow()), this::showToSpeaker);
-  }
-
-  /** Keeps a message off the projector, if there is another place for it. */
-  void showToSpeaker(String text) {
-    if (speaker != null && speaker.shown().isPresent()) {
-      speaker.showMessage(text);
-    } else {
-      showMessage(text);
-    }
+    stage.pictures.save(Objects.requireNonNull(parts.overlays.layer().window()), this::showMessage);
   }
 
   private static void toggle(BooleanProperty property) {
@@ -246,7 +236,7 @@ final class CommandDispatcher {
 
   /** Whether another control has the keyboard, so that keys must not reach the replay bar. */
   boolean isFocusElsewhere() {
-    return WindowKeyHandler.isTyping(scene)
+    return WindowKeyHandler.isTyping(root.getScene())
         || parts.overlays.palette().isOpen()
         || parts.overlays.isHelpShown()
         || context.display().presentingProperty().get();
@@ -268,13 +258,13 @@ final class CommandDispatcher {
       stage.menu.askDuring(talk.get());
     } else if (context.display().presentingProperty().get()) {
       context.display().presentingProperty().set(false);
-    } else if (WindowKeyHandler.isTyping(scene)) {
+    } else if (WindowKeyHandler.isTyping(root.getScene())) {
       boolean ring = parts.panels.registry().isOnScreen(ClusterPage.ID);
       (ring ? parts.panels.ring() : parts.panels.workspace().pane()).requestFocus();
     } else if (!parts.panels.dock().closeDetail()) {
       if (parts.overlays.message().isVisible()) {
         parts.overlays.message().clear();
-      } else if (!Confirmation.hasFocusIn(scene)) {
+      } else if (!Confirmation.hasFocusIn(root.getScene())) {
         leaveRecording();
       }
     }
@@ -309,6 +299,6 @@ final class CommandDispatcher {
   }
 
   private void showMessage(String text) {
-    parts.overlays.message().showMessage(text);
+    parts.overlays.layer().showMessage(text);
   }
 }

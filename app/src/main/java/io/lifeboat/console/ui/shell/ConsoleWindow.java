@@ -24,7 +24,6 @@ import io.lifeboat.console.ui.kit.context.Navigator;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.display.Display;
-import io.lifeboat.console.ui.kit.fx.Carets;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.keys.ShellCommand;
@@ -42,6 +41,7 @@ import io.lifeboat.console.ui.shell.frame.MessageLine;
 import io.lifeboat.console.ui.shell.frame.NavigationRail;
 import io.lifeboat.console.ui.shell.frame.Screens;
 import io.lifeboat.console.ui.shell.frame.WindowLayout;
+import io.lifeboat.console.ui.shell.frame.WindowScene;
 import io.lifeboat.console.ui.shell.frame.WorkspaceLayout;
 import io.lifeboat.console.ui.shell.palette.FaultEntries;
 import io.lifeboat.console.ui.shell.palette.PaletteEntries;
@@ -65,6 +65,8 @@ import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignO;
 
@@ -93,7 +95,6 @@ public final class ConsoleWindow implements Navigator {
   private final Optional<ClassBanner> classBanner;
   private final Optional<PolicyController> policies;
   private final StackPane root = new StackPane();
-  private final Scene scene = new Scene(root);
   private Stage stage = new Stage();
 
   public ConsoleWindow(
@@ -115,7 +116,7 @@ public final class ConsoleWindow implements Navigator {
     VBox foot = new VBox();
     replay =
         new ReplayCoordinator(
-            context, role, cluster.liveReplay(), scene, foot, this::isFocusElsewhere);
+            context, role, cluster.liveReplay(), root, foot, this::isFocusElsewhere);
     AlarmActions alarms =
         new AlarmActions(
             context, action -> replay.isShowingHistory() || cluster.alarms().test(action));
@@ -153,11 +154,10 @@ public final class ConsoleWindow implements Navigator {
             display,
             appearance);
     RoleMarks.apply(role, status, body, i18n);
-    presentation =
-        new Presentation(context, scene, body, cluster.recentFacts(), this::showToSpeaker);
+    presentation = new Presentation(context, root, body, cluster.recentFacts(), this::showMessage);
     overlays =
         new Overlays(
-            scene,
+            root,
             body,
             i18n,
             message,
@@ -177,7 +177,7 @@ public final class ConsoleWindow implements Navigator {
         new CommandDispatcher(
             context,
             role,
-            scene,
+            root,
             new CommandDispatcher.Parts(panels, overlays, alarms, alarmBanner, healing, replay),
             new CommandDispatcher.StageParts(
                 presentation,
@@ -186,7 +186,7 @@ public final class ConsoleWindow implements Navigator {
     frames =
         new FrameLoop(
             () -> hidesCluster() ? ConsoleReducer.initial().state() : cluster.states().get(),
-            scene,
+            root,
             display,
             panels,
             replay,
@@ -264,8 +264,8 @@ public final class ConsoleWindow implements Navigator {
 
   private void bindAppearance() {
     Appearance appearance = context.appearance();
-    Themes.apply(scene, appearance.theme(), appearance.textScale());
-    Carets.stopBlinkingWhenUnfocused(scene);
+    root.layoutBoundsProperty()
+        .subscribe((_, size) -> appearance.setWindowSize(size.getWidth(), size.getHeight()));
     appearance
         .themeProperty()
         .addListener(
@@ -284,8 +284,15 @@ public final class ConsoleWindow implements Navigator {
             });
   }
 
+  /** Does nothing once the scene shows another cluster. */
+  private void applyTheme() {
+    if (root.getScene() != null) {
+      Themes.apply(root.getScene(), context.appearance().theme(), context.appearance().textScale());
+    }
+  }
+
   private void restyle() {
-    Themes.apply(scene, context.appearance().theme(), context.appearance().textScale());
+    applyTheme();
     panels.registry().restyle();
     panels.ring().refresh();
   }
@@ -355,7 +362,11 @@ public final class ConsoleWindow implements Navigator {
   /** Asks a question that concerns the whole window. It is visible in a presentation too. */
   public void confirm(Text text, MessageKey verb, Runnable action) {
     Confirmation question = new Confirmation("window", i18n);
-    body.setTop(question);
+    if (overlays.layer().isInView().get()) {
+      overlays.showQuestion(question, List.of());
+    } else {
+      body.setTop(question);
+    }
     question.ask(text, verb, action);
   }
 
@@ -369,12 +380,8 @@ public final class ConsoleWindow implements Navigator {
   /** Puts the window on the screen and starts drawing. */
   public void show(Stage on) {
     stage = on;
-    Scene before = stage.getScene();
-    if (before != null) {
-      // A new scene takes its preferred size, which long texts make larger than the window.
-      root.setPrefSize(before.getWidth(), before.getHeight());
-    }
-    stage.setScene(scene);
+    WindowScene.setRoot(stage, root);
+    applyTheme();
     stage.setTitle(RoleMarks.title(role, i18n));
     stage.setMinWidth(1000);
     stage.setMinHeight(640);
@@ -385,7 +392,7 @@ public final class ConsoleWindow implements Navigator {
     // The user's role decides which page is open. It must not change after the first frame.
     showDrillAndClass();
     stage.show();
-    // A stage that is already showing lays out a new scene later. Until then the ring is not in it.
+    // A stage that is already showing lays out a new root later. Until then the ring is not in it.
     root.applyCss();
     root.layout();
     panels.ring().requestFocus();
@@ -398,8 +405,14 @@ public final class ConsoleWindow implements Navigator {
     panels.registry().attachAll();
   }
 
-  public Scene scene() {
-    return scene;
+  /** The scene of the window; null before it is shown and after another one has replaced it. */
+  public @Nullable Scene scene() {
+    return root.getScene();
+  }
+
+  /** The window over which dialogs open: the speaker's view while that is open. */
+  public @Nullable Window dialogOwner() {
+    return overlays.layer().window();
   }
 
   /** The user's layout of this window. */
@@ -460,12 +473,10 @@ public final class ConsoleWindow implements Navigator {
 
   @Override
   public void showMessage(String text) {
-    message.showMessage(text);
+    overlays.layer().showMessage(text);
   }
 
   private void askBeforeDataLoss(ActionItem action) {
-    // The command may come from the window of a detached panel.
-    stage.requestFocus();
     DataLossOverlay.show(overlays, i18n, action, () -> context.actions().confirm(action.command()));
   }
 
@@ -498,6 +509,7 @@ public final class ConsoleWindow implements Navigator {
         presentation.replayIndicator(),
         now);
     presentation.show(shown, headline, now);
+    commands.onDrawn();
     footer.show(display.latest());
     overlays.tour().show(display.latest());
     overlays.palette().showLock(display.latest().areFaultsLocked());
@@ -568,7 +580,7 @@ public final class ConsoleWindow implements Navigator {
     panels.registry().select(panels.registry().has(id) ? id : ClusterPage.ID);
     if (id.equals(Dock.ALARMS)) {
       // A panel that has just been opened enters the scene when its skins are created.
-      scene.getRoot().applyCss();
+      root.applyCss();
       panels.dock().focusAlarmList();
     }
   }
@@ -582,10 +594,6 @@ public final class ConsoleWindow implements Navigator {
 
   private void run(ShellCommand command) {
     commands.run(command);
-  }
-
-  private void showToSpeaker(String text) {
-    commands.showToSpeaker(text);
   }
 
   private boolean isFocusElsewhere() {

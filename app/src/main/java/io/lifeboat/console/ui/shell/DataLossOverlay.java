@@ -8,9 +8,9 @@ import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import javafx.scene.layout.Region;
-import javafx.scene.layout.StackPane;
-import javafx.scene.layout.VBox;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.scene.control.Label;
 
 /** Shows what a quorum recovery or a restore would lose, and asks. */
 final class DataLossOverlay {
@@ -18,21 +18,14 @@ final class DataLossOverlay {
 
   static void show(Overlays overlays, I18n i18n, ActionItem action, Runnable confirm) {
     boolean isRecovery = action.command() instanceof OperatorCommand.RecoverQuorum;
-    VBox box = new VBox(10, Labels.of(i18n.text(action.name()), "overlay-title"));
+    List<Label> lines = new ArrayList<>();
+    lines.add(Labels.of(i18n.text(action.name()), "overlay-title"));
     if (isRecovery) {
-      box.getChildren()
-          .addAll(
-              Labels.of(i18n.text(CommandMsg.RECOVER_LAST_RESORT)),
-              Labels.of(i18n.text(CommandMsg.RECOVER_AFTERWARDS), "muted"));
+      lines.add(Labels.of(i18n.text(CommandMsg.RECOVER_LAST_RESORT)));
+      lines.add(Labels.of(i18n.text(CommandMsg.RECOVER_AFTERWARDS), "muted"));
     }
     Confirmation question = new Confirmation(isRecovery ? "recover" : "restore", i18n);
-    question.setOnClose(overlays::close);
-    box.getChildren().add(question);
-    box.getStyleClass().add("overlay-box");
-    box.setMaxSize(560, Region.USE_PREF_SIZE);
-    StackPane overlay = new StackPane(box);
-    overlay.getStyleClass().add("overlay");
-    overlays.showForm(overlay);
+    overlays.showQuestion(question, lines);
     question.ask(
         isRecovery
             ? Wording.joinSentences(action.preview(), Text.of(CommandMsg.RECOVER_REPORTS_LAG))

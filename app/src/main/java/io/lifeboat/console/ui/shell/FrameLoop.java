@@ -9,7 +9,7 @@ import io.lifeboat.console.ui.shell.status.HealingController;
 import io.lifeboat.console.ui.stage.Presentation;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import javafx.scene.Scene;
+import javafx.scene.Node;
 import javafx.scene.input.InputEvent;
 import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ final class FrameLoop {
    */
   FrameLoop(
       Supplier<ConsoleState> states,
-      Scene scene,
+      Node root,
       Display display,
       ConsolePanels panels,
       ReplayCoordinator replay,
@@ -57,7 +57,7 @@ final class FrameLoop {
     this.presentation = presentation;
     this.isSeen = isSeen;
     this.painter = painter;
-    scene.addEventFilter(InputEvent.ANY, e -> frameRate.recordInput(System.nanoTime()));
+    root.addEventFilter(InputEvent.ANY, e -> frameRate.recordInput(System.nanoTime()));
     panels
         .ring()
         .addEventFilter(MouseEvent.MOUSE_MOVED, e -> frameRate.recordRingHover(System.nanoTime()));

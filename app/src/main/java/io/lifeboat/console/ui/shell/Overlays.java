@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
+import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Foldable;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Lazy;
@@ -11,6 +12,7 @@ import io.lifeboat.console.ui.kit.keys.HelpView;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import io.lifeboat.console.ui.pages.drills.TeamBar;
 import io.lifeboat.console.ui.shell.frame.MessageLine;
+import io.lifeboat.console.ui.shell.frame.OverlayLayer;
 import io.lifeboat.console.ui.shell.glossary.GlossaryView;
 import io.lifeboat.console.ui.shell.palette.PaletteView;
 import io.lifeboat.console.ui.shell.tour.TourHost;
@@ -21,9 +23,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
-import javafx.scene.Scene;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 
 /** The window's overlays: messages, tour, palette, help and glossary. */
 final class Overlays {
@@ -31,6 +34,7 @@ final class Overlays {
   private final PaletteView palette;
   private final HelpView help;
   private final GlossaryView glossary;
+  private final OverlayLayer layer;
   private final TourView tour;
   private final BlockingOverlay holdOverlay;
   private final Lazy<TeamBar> team;
@@ -47,7 +51,7 @@ final class Overlays {
    * @param panels the panels, whose buttons the palette finds
    */
   Overlays(
-      Scene scene,
+      Node root,
       WindowBody body,
       I18n i18n,
       MessageLine message,
@@ -57,8 +61,6 @@ final class Overlays {
       TourHost tourHost) {
     this.message = message;
     form.setVisible(false);
-    // The keyboard cannot leave an open form.
-    body.disableProperty().bind(form.visibleProperty());
     palette =
         new PaletteView(
             i18n,
@@ -74,8 +76,11 @@ final class Overlays {
             });
     help = new HelpView(i18n);
     glossary = new GlossaryView(i18n, body, about);
+    layer = new OverlayLayer(message, List.of(form, palette, help, glossary));
+    // The keyboard cannot leave an open form. From the speaker's view, it must not dim the stage.
+    body.disableProperty().bind(form.visibleProperty().and(layer.isInView().not()));
     tour = new TourView(i18n, tourHost, () -> tourSeen = true);
-    holdOverlay = new BlockingOverlay("held", scene, i18n);
+    holdOverlay = new BlockingOverlay("held", root, i18n);
     holdOverlay.setMessage(InstructorMsg.HELD, false);
     team =
         new Lazy<>(
@@ -91,7 +96,11 @@ final class Overlays {
 
   /** The layers, from bottom to top. */
   List<Node> nodes() {
-    return List.of(message, tour, form, palette, help, glossary, holdOverlay, closingNotice);
+    return List.of(message, tour, layer.inConsole(), holdOverlay, closingNotice);
+  }
+
+  OverlayLayer layer() {
+    return layer;
   }
 
   MessageLine message() {
@@ -117,6 +126,23 @@ final class Overlays {
   void showForm(Node content) {
     form.getChildren().setAll(content);
     form.setVisible(true);
+  }
+
+  /** Shows a question as a form, below these explanations. */
+  void showQuestion(Confirmation question, List<? extends Node> above) {
+    question.setOnClose(this::close);
+    VBox box = new VBox(10);
+    box.getChildren().addAll(above);
+    box.getChildren().add(question);
+    box.getStyleClass().add("overlay-box");
+    box.setMaxSize(560, Region.USE_PREF_SIZE);
+    StackPane overlay = new StackPane(box);
+    overlay.getStyleClass().add("overlay");
+    showForm(overlay);
+  }
+
+  boolean isFormOpen() {
+    return form.isVisible();
   }
 
   boolean isShown(Node content) {

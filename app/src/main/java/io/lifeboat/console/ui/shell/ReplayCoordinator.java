@@ -12,13 +12,13 @@ import io.lifeboat.console.ui.shell.replay.ReplayKeyHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import javafx.scene.Scene;
+import javafx.scene.Node;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
 /** Manages replay of a recording, or of the live run while the display is frozen. */
 final class ReplayCoordinator {
-  private final Scene scene;
+  private final Node root;
   private final Pane foot;
   private final ViewContext context;
   private final Display display;
@@ -38,12 +38,12 @@ final class ReplayCoordinator {
       ViewContext context,
       WindowRole role,
       @Nullable LiveReplay live,
-      Scene scene,
+      Node root,
       Pane foot,
       BooleanSupplier keysElsewhere) {
     this.context = context;
     this.live = live;
-    this.scene = scene;
+    this.root = root;
     this.foot = foot;
     this.keysElsewhere = keysElsewhere;
     display = context.display();
@@ -70,7 +70,7 @@ final class ReplayCoordinator {
         new ReplayBar(i18n, context.appearance(), controller, context.navigator()::showMessage);
     bar = added;
     foot.getChildren().addFirst(added);
-    keys = new ReplayKeyHandler(scene, added, keysElsewhere);
+    keys = new ReplayKeyHandler(root, added, keysElsewhere);
     return added;
   }
 

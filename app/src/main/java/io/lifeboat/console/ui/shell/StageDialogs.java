@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import java.util.function.Supplier;
 import javafx.scene.control.Alert;
 import javafx.scene.control.Alert.AlertType;
 import javafx.scene.control.ButtonBar.ButtonData;
@@ -12,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Non-blocking JavaFX dialogs. */
 public final class StageDialogs implements Dialogs {
-  private @Nullable Window owner;
+  private Supplier<@Nullable Window> owners = () -> null;
   private @Nullable I18n i18n;
 
-  /** Dialogs take the theme of this window, if there is one, and speak its language. */
-  public void setOwner(@Nullable Window window, I18n words) {
-    owner = window;
+  /** Dialogs open over this window and take its theme, if there is one, and speak this language. */
+  public void setOwner(Supplier<@Nullable Window> window, I18n words) {
+    owners = window;
     i18n = words;
   }
 
@@ -33,6 +34,7 @@ public final class StageDialogs implements Dialogs {
     alert.setHeaderText(headline + " (" + code + ")");
     alert.getDialogPane().setMinHeight(Region.USE_PREF_SIZE);
     alert.getDialogPane().setId("error-dialog");
+    Window owner = owners.get();
     if (owner != null && owner.getScene() != null) {
       alert.initOwner(owner);
       alert.getDialogPane().getStylesheets().setAll(owner.getScene().getStylesheets());

@@ -5,7 +5,7 @@ import java.util.List;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Cursor;
-import javafx.scene.Scene;
+import javafx.scene.Node;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Pane;
 import javafx.scene.shape.Circle;
@@ -20,8 +20,8 @@ public final class LaserPointer extends Pane {
   private double x;
   private double y;
 
-  /** Creates a disabled pointer for this scene. */
-  public LaserPointer(Scene scene) {
+  /** Creates a disabled pointer for the window with this root. */
+  public LaserPointer(Node root) {
     setId("laser");
     setMouseTransparent(true);
     setManaged(false);
@@ -33,12 +33,12 @@ public final class LaserPointer extends Pane {
     }
     getChildren().setAll(dots);
     setVisible(false);
-    scene.addEventFilter(MouseEvent.MOUSE_MOVED, this::onMouseMoved);
-    scene.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::onMouseMoved);
+    root.addEventFilter(MouseEvent.MOUSE_MOVED, this::onMouseMoved);
+    root.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::onMouseMoved);
     on.addListener(
         (o, was, is) -> {
           setVisible(is);
-          scene.setCursor(is ? Cursor.NONE : Cursor.DEFAULT);
+          root.setCursor(is ? Cursor.NONE : null);
         });
   }
 

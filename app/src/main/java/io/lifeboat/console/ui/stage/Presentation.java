@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.scene.Node;
-import javafx.scene.Scene;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -54,11 +53,11 @@ public final class Presentation {
   /**
    * Creates the mode, switched off.
    *
-   * @param scene the window's scene, over which the pointer is drawn
+   * @param root the window's root, over which the pointer is drawn
    */
   public Presentation(
       ViewContext context,
-      Scene scene,
+      Node root,
       PresentationHost host,
       RecentFacts facts,
       Consumer<String> showMessage) {
@@ -75,7 +74,7 @@ public final class Presentation {
     card = new ClosingCard(i18n);
     black.setId("black-stage");
     black.setVisible(false);
-    laser = new LaserPointer(scene);
+    laser = new LaserPointer(root);
     replay = new SlowReplay(display);
     display.presentingProperty().addListener((o, was, is) -> setPresenting(is));
     display.frozenProperty().addListener((o, was, is) -> replay.stop());
@@ -104,11 +103,6 @@ public final class Presentation {
     return pictures;
   }
 
-  /** Whether the stage is shown, and no form covers it. */
-  boolean acceptsKeys() {
-    return isActive() && !host.stage().isDisabled();
-  }
-
   /** Interrupts a demonstration, so that the speaker can act. If that is not possible, says so. */
   public boolean requireFreeStage() {
     boolean isFree = talk == null || talk.improvise();
@@ -125,7 +119,7 @@ public final class Presentation {
     return talk != null && talk.phase() != Talk.Phase.IMPROVISING;
   }
 
-  private boolean isActive() {
+  boolean isActive() {
     return display.presentingProperty().get();
   }
 

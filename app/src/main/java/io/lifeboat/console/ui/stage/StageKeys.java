@@ -12,8 +12,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
 /**
@@ -39,7 +41,12 @@ public final class StageKeys implements Predicate<KeyEvent> {
 
   private static final Map<String, Integer> CHAPTERS = Map.of("n", 1, "p", -1);
 
+  private static final Set<KeyCode> FORWARD =
+      Set.of(KeyCode.PAGE_DOWN, KeyCode.RIGHT, KeyCode.DOWN);
+
+  private final ClickGuard clicks = new ClickGuard(System.nanoTime());
   private final Presentation presentation;
+  private final BooleanSupplier isFormOpen;
   private final Display display;
   private final Consumer<Command> submit;
   private final Consumer<Text> say;
@@ -47,11 +54,13 @@ public final class StageKeys implements Predicate<KeyEvent> {
 
   public StageKeys(
       Presentation presentation,
+      BooleanSupplier isFormOpen,
       Display display,
       Consumer<Command> submit,
       Consumer<Text> say,
       Runnable heal) {
     this.presentation = presentation;
+    this.isFormOpen = isFormOpen;
     this.display = display;
     this.submit = submit;
     this.say = say;
@@ -61,7 +70,10 @@ public final class StageKeys implements Predicate<KeyEvent> {
   /** Handles a key, and returns whether it was one of the stage's. */
   @Override
   public boolean test(KeyEvent key) {
-    if (!presentation.acceptsKeys()) {
+    if (FORWARD.contains(key.getCode())) {
+      return onForward(key);
+    }
+    if (!isListening() || key.getEventType() == KeyEvent.KEY_RELEASED) {
       return false;
     }
     return key.getEventType() == KeyEvent.KEY_TYPED
@@ -69,9 +81,34 @@ public final class StageKeys implements Predicate<KeyEvent> {
         : onPressed(key);
   }
 
+  private boolean isListening() {
+    return presentation.isActive() && !isFormOpen.getAsBoolean();
+  }
+
+  private boolean onForward(KeyEvent key) {
+    if (key.getEventType() == KeyEvent.KEY_RELEASED) {
+      clicks.release(System.nanoTime());
+      return false;
+    }
+    // The click that closes the chooser may bounce too.
+    boolean counts = clicks.press(System.nanoTime());
+    if (!isListening()) {
+      return false;
+    }
+    if (counts || presentation.talk().isEmpty()) {
+      presentation.step(1);
+    }
+    return true;
+  }
+
+  /** Called after each drawing, so that a part stays until the audience could see it. */
+  public void onDrawn() {
+    Optional<Talk> scripted = presentation.talk().filter(it -> it.phase() == Talk.Phase.SCRIPT);
+    clicks.show(scripted.map(Talk::number).orElse(0), System.nanoTime());
+  }
+
   private boolean onPressed(KeyEvent key) {
     switch (key.getCode()) {
-      case PAGE_DOWN, RIGHT, DOWN -> presentation.step(1);
       case PAGE_UP, LEFT, UP -> presentation.step(-1);
       case TAB -> {
         if (!key.isAltDown() && presentation.requireFreeStage()) {

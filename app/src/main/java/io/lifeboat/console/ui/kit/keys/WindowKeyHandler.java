@@ -33,7 +33,7 @@ public final class WindowKeyHandler {
   private final Predicate<KeyEvent> stageKeys;
 
   /**
-   * Creates a router that listens to no scene yet.
+   * Creates a router that listens to nothing yet.
    *
    * @param enter receives Enter before the focused control and returns whether it consumed the key
    * @param commandRunner runs a window command
@@ -58,15 +58,20 @@ public final class WindowKeyHandler {
     this.stageKeys = stageKeys;
   }
 
-  /** Listens to the window, or to a panel in a separate window. */
-  public void listenTo(Scene scene) {
-    scene.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
-    scene.addEventFilter(KeyEvent.KEY_TYPED, this::onKeyTyped);
-    scene.addEventHandler(KeyEvent.KEY_PRESSED, this::freezeOnSpace);
+  /** Listens to the window's root, or to what the console shows in a separate window. */
+  public void listenTo(Node root) {
+    root.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
+    root.addEventFilter(KeyEvent.KEY_TYPED, this::onKeyTyped);
+    root.addEventFilter(KeyEvent.KEY_RELEASED, this::onKeyReleased);
+    root.addEventHandler(KeyEvent.KEY_PRESSED, this::freezeOnSpace);
+  }
+
+  private static Scene sceneOf(KeyEvent e) {
+    return ((Node) e.getSource()).getScene();
   }
 
   private void onKeyPressed(KeyEvent e) {
-    Scene scene = (Scene) e.getSource();
+    Scene scene = sceneOf(e);
     if (isPaletteOpen.getAsBoolean()) {
       return;
     }
@@ -96,11 +101,10 @@ public final class WindowKeyHandler {
 
   /** Space goes to the focused control first, and freezes the display if that has no use for it. */
   private void freezeOnSpace(KeyEvent e) {
-    Scene scene = (Scene) e.getSource();
     if (e.getCode() == KeyCode.SPACE
         && !isPaletteOpen.getAsBoolean()
-        && !isTyping(scene)
-        && !isPressedBySpace(scene.getFocusOwner())) {
+        && !isTyping(sceneOf(e))
+        && !isPressedBySpace(sceneOf(e).getFocusOwner())) {
       commandRunner.accept(ShellCommand.FREEZE);
       e.consume();
     }
@@ -118,10 +122,14 @@ public final class WindowKeyHandler {
     return true;
   }
 
+  private void onKeyReleased(KeyEvent e) {
+    if (stageKeys.test(e)) {
+      e.consume();
+    }
+  }
+
   private void onKeyTyped(KeyEvent e) {
-    if (isPaletteOpen.getAsBoolean()
-        || isTyping((Scene) e.getSource())
-        || !Keystrokes.isSingleKey(e)) {
+    if (isPaletteOpen.getAsBoolean() || isTyping(sceneOf(e)) || !Keystrokes.isSingleKey(e)) {
       return;
     }
     String character = e.getCharacter();

@@ -3,7 +3,6 @@ package io.lifeboat.console.ui.shell.frame;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Lazy;
-import io.lifeboat.console.ui.kit.fx.Carets;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.theme.Appearance;
@@ -26,7 +25,7 @@ final class DetachablePanel extends StackPane {
   private final I18n i18n;
   private final Appearance appearance;
   private final MessageKey title;
-  private final Consumer<Scene> onDetach;
+  private final Consumer<Node> onDetach;
   private @Nullable Stage stage;
 
   DetachablePanel(
@@ -34,7 +33,7 @@ final class DetachablePanel extends StackPane {
       MessageKey title,
       I18n i18n,
       Appearance appearance,
-      Consumer<Scene> onDetach) {
+      Consumer<Node> onDetach) {
     this.onDetach = onDetach;
     this.content = content;
     this.title = title;
@@ -82,8 +81,8 @@ final class DetachablePanel extends StackPane {
     BorderPane root = new BorderPane(content.get());
     root.getStyleClass().add("detached");
     Scene scene = new Scene(root, 900 * appearance.textScale(), 560 * appearance.textScale());
-    Carets.stopBlinkingWhenUnfocused(scene);
-    onDetach.accept(scene);
+    WindowScene.prepare(scene);
+    onDetach.accept(root);
     Themes.apply(scene, appearance.theme(), appearance.textScale());
     Stage window = new Stage();
     window.titleProperty().bind(i18n.bind(title));

@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.Node;
-import javafx.scene.Scene;
 
 /** Tracks which panels are selected or detached, and draws only the visible ones. */
 public final class Panels {
@@ -28,7 +27,7 @@ public final class Panels {
   private final Map<String, Slot> panels = new LinkedHashMap<>();
   private final Map<String, Place> places = new LinkedHashMap<>();
   private final Consumer<Deck> reveal;
-  private Consumer<Scene> onDetach = scene -> {};
+  private Consumer<Node> onDetach = _ -> {};
 
   private record Place(String panel, Runnable open) {}
 
@@ -52,7 +51,7 @@ public final class Panels {
   }
 
   /** Sets what is done with the scene of each panel that gets a separate window. */
-  public void setOnDetach(Consumer<Scene> listener) {
+  public void setOnDetach(Consumer<Node> listener) {
     onDetach = listener;
   }
 
@@ -64,7 +63,7 @@ public final class Panels {
   public void add(Deck deck, Panel panel) {
     DetachablePanel place =
         new DetachablePanel(
-            panel.view(), panel.name(), i18n, appearance, scene -> onDetach.accept(scene));
+            panel.view(), panel.name(), i18n, appearance, root -> onDetach.accept(root));
     panels.put(panel.id(), new Slot(panel, deck, place));
     deck.add(panel.id(), i18n.bind(panel.name()), place);
   }

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.shell.replay;
 
 import io.lifeboat.console.ui.kit.control.Keystrokes;
 import java.util.function.BooleanSupplier;
-import javafx.scene.Scene;
+import javafx.scene.Node;
 import javafx.scene.input.KeyEvent;
 
 /** The replay shortcuts, active while the bar is visible and the user is not typing. */
@@ -13,15 +13,15 @@ public final class ReplayKeyHandler {
   private final BooleanSupplier typing;
 
   /**
-   * Listens to the keys of this scene.
+   * Listens to the keys of the window with this root.
    *
    * @param typing whether a text field or an overlay has the keyboard
    */
-  public ReplayKeyHandler(Scene scene, ReplayBar bar, BooleanSupplier typing) {
+  public ReplayKeyHandler(Node root, ReplayBar bar, BooleanSupplier typing) {
     this.bar = bar;
     this.typing = typing;
-    scene.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
-    scene.addEventFilter(KeyEvent.KEY_TYPED, this::onKeyTyped);
+    root.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
+    root.addEventFilter(KeyEvent.KEY_TYPED, this::onKeyTyped);
   }
 
   private boolean isInactive() {

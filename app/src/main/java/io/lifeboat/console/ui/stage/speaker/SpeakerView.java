@@ -7,6 +7,7 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.shell.frame.MessageLine;
+import io.lifeboat.console.ui.shell.frame.OverlayLayer;
 import java.util.function.Supplier;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
@@ -27,6 +28,9 @@ final class SpeakerView extends StackPane {
   private static final int LONG_CAPTION = 90;
 
   private static final int LONG_NOTES = 200;
+
+  /** The index of the child that holds the overlays. */
+  private static final int OVERLAYS = 1;
 
   private final Supplier<StageLink> link;
   private final Label title = Labels.withId(Labels.plain(), "speaker-title");
@@ -60,7 +64,7 @@ final class SpeakerView extends StackPane {
             Boxes.uncut(clock));
     VBox body = Boxes.column("speaker-body", head, growing(middle()), buttons);
     body.setMinSize(0, 0);
-    getChildren().addAll(body, message);
+    getChildren().addAll(body, link.get().overlays().inView(), message);
     message.keepAbove(buttons::getHeight);
   }
 
@@ -124,7 +128,12 @@ final class SpeakerView extends StackPane {
     preview.show(link.get().scene());
   }
 
-  void showMessage(String text) {
-    message.showMessage(text);
+  /** Shows the overlays and the messages of the current stage. */
+  void takeOverlays() {
+    OverlayLayer overlays = link.get().overlays();
+    if (!getChildren().contains(overlays.inView())) {
+      getChildren().set(OVERLAYS, overlays.inView());
+    }
+    overlays.moveToView(message::showMessage);
   }
 }

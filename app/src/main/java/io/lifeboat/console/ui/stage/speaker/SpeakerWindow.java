@@ -7,19 +7,19 @@ import io.lifeboat.console.application.training.speaker.PreviewPace;
 import io.lifeboat.console.application.training.speaker.ScreenChoice;
 import io.lifeboat.console.application.training.speaker.ScreenChoice.Area;
 import io.lifeboat.console.application.training.speaker.SpeakerSheet;
+import io.lifeboat.console.ui.kit.fx.Carets;
 import io.lifeboat.console.ui.kit.fx.FrameClock;
 import io.lifeboat.console.ui.kit.fx.FxThread;
+import io.lifeboat.console.ui.kit.keys.KeyForwarding;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import io.lifeboat.console.ui.kit.theme.Themes;
 import io.lifeboat.console.ui.stage.Presentation;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.InvalidationListener;
 import javafx.event.Event;
 import javafx.event.EventHandler;
-import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -46,12 +46,14 @@ public final class SpeakerWindow {
   private final Stage stage;
   private final Supplier<List<Area>> screens;
   private final WindowPlacer placer;
+  private final ProjectorCover cover;
   private final SpeakerView view;
   private final Scene scene;
   private final FrameClock clock = new FrameClock(this::onFrame);
   private final InvalidationListener screenListener = _ -> FxThread.later(this::onScreensChanged);
   private final PreviewPace pace = new PreviewPace();
   private final EventHandler<Event> inputListener = _ -> pace.recordChange(System.nanoTime());
+  private final EventHandler<KeyEvent> keyListener = this::onKey;
   private StageLink link;
   private int screenCount;
   private boolean showsView;
@@ -77,12 +79,14 @@ public final class SpeakerWindow {
     link = first;
     stage = (Stage) first.scene().getWindow();
     placer = new WindowPlacer(stage);
+    cover = new ProjectorCover(stage);
     view = new SpeakerView(() -> link);
     scene = new Scene(view);
-    scene.addEventFilter(KeyEvent.ANY, this::onKey);
+    Carets.stopBlinkingWhenUnfocused(scene);
     window.setScene(scene);
     for (Stage each : List.of(stage, window)) {
       each.addEventFilter(KeyEvent.KEY_PRESSED, inputListener);
+      each.addEventFilter(KeyEvent.ANY, keyListener);
       each.addEventFilter(MouseEvent.MOUSE_RELEASED, inputListener);
     }
     window.setMinWidth(800);
@@ -100,6 +104,9 @@ public final class SpeakerWindow {
   /** Goes on with the stage of another cluster. Both windows stay where they are. */
   public void attach(StageLink next) {
     link = next;
+    if (window.isShowing()) {
+      view.takeOverlays();
+    }
   }
 
   /** Places the windows again if a screen was plugged in or unplugged. */
@@ -144,22 +151,22 @@ public final class SpeakerWindow {
     placer.place(choice, () -> WindowPlacer.move(window, area));
     WindowPlacer.move(window, area);
     show(System.nanoTime());
+    view.takeOverlays();
+    cover.setEnabled(choice.isFullScreen());
     window.show();
     clock.start();
   }
 
   private void hide() {
     clock.stop();
+    cover.setEnabled(false);
+    link.overlays().moveToConsole();
     window.hide();
   }
 
-  /** The window while it is open. Dialogs and messages belong there, and not on the projector. */
+  /** The window while it is open. */
   public Optional<Window> shown() {
     return window.isShowing() ? Optional.of(window) : Optional.empty();
-  }
-
-  public void showMessage(String text) {
-    view.showMessage(text);
   }
 
   /** Closes the view for good. */
@@ -167,6 +174,7 @@ public final class SpeakerWindow {
     isClosed = true;
     Screen.getScreens().removeListener(screenListener);
     stage.removeEventFilter(KeyEvent.KEY_PRESSED, inputListener);
+    stage.removeEventFilter(KeyEvent.ANY, keyListener);
     stage.removeEventFilter(MouseEvent.MOUSE_RELEASED, inputListener);
     placer.stop();
     hide();
@@ -182,15 +190,17 @@ public final class SpeakerWindow {
     placer.restore();
   }
 
-  /** The stage gets every key, so that the clicker works whichever window has the focus. */
+  /** Keys go to an open overlay or else to the stage, whichever window has the focus. */
   private void onKey(KeyEvent key) {
-    key.consume();
-    if (key.getCode() == KeyCode.HOME || key.getCode() == KeyCode.END) {
+    boolean isInView = window.equals(key.getSource());
+    if (window.isShowing() && link.overlays().isAnyOpen()) {
+      KeyForwarding.send(key, link.overlays().inView());
+    } else if (isInView && (key.getCode() == KeyCode.HOME || key.getCode() == KeyCode.END)) {
+      key.consume();
       view.scrollNotes(key.getCode() == KeyCode.END);
-      return;
+    } else {
+      KeyForwarding.send(key, link.scene().getRoot());
     }
-    Node target = Objects.requireNonNullElse(link.scene().getFocusOwner(), link.scene().getRoot());
-    Event.fireEvent(target, key.copyFor(target, target));
   }
 
   private void onFrame(long now) {
