@@ -9,9 +9,11 @@ import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.scenario.ScenarioRunners;
+import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.settings.ThemeChoice;
 import io.lifeboat.console.application.settings.UserDirectories;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import io.lifeboat.console.bootstrap.AgeBenchmark;
 import io.lifeboat.console.bootstrap.BenchmarkRunner;
@@ -24,11 +26,13 @@ import io.lifeboat.console.bootstrap.IdleBenchmark;
 import io.lifeboat.console.bootstrap.LogFiles;
 import io.lifeboat.console.bootstrap.RecordingApplication;
 import io.lifeboat.console.bootstrap.SmokeTestRunner;
+import io.lifeboat.console.bootstrap.TalkExporter;
 import io.lifeboat.console.cli.LifeboatCommand;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.Bench;
 import io.lifeboat.console.cli.common.ConsoleOptions.DrillChoice;
 import io.lifeboat.console.cli.common.ConsoleOptions.Exercise;
+import io.lifeboat.console.cli.common.ConsoleOptions.Export;
 import io.lifeboat.console.cli.common.ConsoleOptions.JoinClass;
 import io.lifeboat.console.cli.common.ConsoleOptions.JoinExercise;
 import io.lifeboat.console.cli.common.ConsoleOptions.OwnCluster;
@@ -41,7 +45,9 @@ import io.lifeboat.console.cli.installation.LogProvider;
 import io.lifeboat.console.cli.installation.MemoryWatchdog;
 import io.lifeboat.console.cli.installation.Versions;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -91,7 +97,7 @@ public final class Launcher {
       OperatorName.set(operator);
     }
     UserDirectories directories = UserDirectories.ofCurrentUser();
-    if (!(options.start() instanceof Smoke)) {
+    if (!(options.start() instanceof Smoke || options.start() instanceof Export)) {
       LogFiles.start(directories.logs());
     }
     return switch (options.start()) {
@@ -115,8 +121,19 @@ public final class Launcher {
               smoke.progress(),
               smoke.limit(),
               preferences -> createConsole(options, preferences, null));
+      case Export export -> export(export, options);
       default -> openForUser(options, directories);
     };
+  }
+
+  private static int export(Export export, ConsoleOptions options) {
+    Preferences preferences =
+        Preferences.defaults(Locale.getDefault())
+            .withOverrides(options.language(), theme(options.theme()));
+    Optional<Text> problem =
+        new TalkExporter(export.demo(), export.seed(), preferences, export.slides()).run();
+    problem.ifPresent(export.problems());
+    return problem.isEmpty() ? ExitCode.HOLDS : ExitCode.NOT_STARTED;
   }
 
   private static int openForUser(ConsoleOptions options, UserDirectories directories) {

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.check.Examples;
 import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.ExportMsg;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
@@ -33,10 +34,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Opens the console on the stage, or lists what it can show there. */
+/** Opens the console on the stage, lists what it can show there, or exports a talk. */
 @Command(
     description = "${cli.present-about}",
-    exitCodeList = {"0:${cli.exit-ended}", "3:${cli.exit-not-started}"})
+    exitCodeList = {
+      "0:${export.exit-written}",
+      "1:${export.exit-missed}",
+      "3:${cli.exit-not-started}"
+    })
 final class PresentCommand extends BaseCommand {
   @Parameters(paramLabel = "NAME|FILE", arity = "0..1", description = "${cli.parameter-present}")
   private String demoArgument = "";
@@ -49,6 +54,9 @@ final class PresentCommand extends BaseCommand {
 
   @Option(names = "--from", paramLabel = "N", description = "${cli.option-present-from}")
   private @Nullable Integer from;
+
+  @Option(names = "--export", paramLabel = "FILE", description = "${export.option}")
+  private @Nullable String export;
 
   @Option(names = "--theme", paramLabel = "THEME", description = "${cli.option-theme}")
   private @Nullable ThemeChoice theme;
@@ -63,6 +71,9 @@ final class PresentCommand extends BaseCommand {
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
     Logging.applyVerbosity(verbose);
+    if (export != null) {
+      return export(export);
+    }
     if (list) {
       return list();
     }
@@ -75,6 +86,18 @@ final class PresentCommand extends BaseCommand {
     }
     ClusterConfig config = new ClusterOptions(anySeed()).cluster();
     return open(new ConsoleOptions(new ConsoleOptions.Talk(demo), config, language, theme));
+  }
+
+  private int export(String file) throws UserErrorException, BadScenarioException {
+    if (list || auto || from != null) {
+      throw new UserErrorException(
+          ExportMsg.NOT_WITH, list ? "--list" : auto ? "--auto" : "--from");
+    }
+    if (demoArgument.isEmpty()) {
+      throw new UserErrorException(ExportMsg.NEEDS_NAME);
+    }
+    return new TalkExport(context, load())
+        .writeTo(file, anySeed(), theme == null ? ThemeChoice.LIGHT : theme);
   }
 
   private int list() throws UserErrorException, BadScenarioException {

@@ -28,6 +28,7 @@ public enum OutputKind {
   /** Reports of all versions have this content security policy, which other pages rarely have. */
   HTML_REPORT(
       "HTML", "(?is)<!doctype html.*content=\"default-src 'none'; style-src 'unsafe-inline'\""),
+  HTML_TALK("HTML", "(?is)<!doctype html.*content=\"lifeboat present --export\""),
   CSV_REPORT("CSV", "\"?at_ms\"?[,;\\t]"),
   CSV_SCORES("CSV", "name.drill.title.date.seed.points.of.percent"),
   TEXT_SCORES("TXT", "(Drill results|演练成绩)\\R");

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A self-contained page without scripts, from a Mustache template in {@code assets/pages}. Every
- * value is translated and escaped, because a recording may come from any source.
+ * A self-contained page from a Mustache template in {@code assets/pages}. Every value is translated
+ * and escaped, because a recording may come from any source.
  */
 public final class HtmlPage {
   private static final String FOLDER = "/io/lifeboat/assets/pages/";

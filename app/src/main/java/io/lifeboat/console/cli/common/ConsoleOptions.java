@@ -12,6 +12,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.task.OpenDrill;
+import io.lifeboat.console.application.training.export.Slide;
 import io.lifeboat.console.application.training.join.JoinedExercise;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,6 +99,15 @@ public record ConsoleOptions(
   public record Talk(@Nullable Demo demo) implements Start {}
 
   /**
+   * A talk that is played once without a window.
+   *
+   * @param slides receives the slides in their order, on any thread
+   * @param problems receives the reason why the talk was not played to its end
+   */
+  public record Export(Demo demo, long seed, Consumer<Slide> slides, Consumer<Text> problems)
+      implements Start {}
+
+  /**
    * A smoke test.
    *
    * @param progress receives each step, on any thread
@@ -124,7 +134,7 @@ public record ConsoleOptions(
     return switch (start) {
       case OwnCluster own -> own.recorded();
       case Serve serve -> serve.recorded();
-      case JoinExercise _, Smoke _ -> false;
+      case JoinExercise _, Smoke _, Export _ -> false;
       default -> true;
     };
   }

@@ -20,7 +20,7 @@ public final class Versions {
   }
 
   /** The version and the commit it was built from, marked "-dirty" if the checkout had changes. */
-  static String lifeboat() {
+  public static String lifeboat() {
     String commit = read(OWN, "commit");
     return read(OWN, "version")
         + (commit.isEmpty() || commit.equals(UNKNOWN) ? "" : " (" + commit + ")");

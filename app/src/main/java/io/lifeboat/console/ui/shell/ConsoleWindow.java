@@ -354,6 +354,10 @@ public final class ConsoleWindow implements Navigator {
     display.presentingProperty().addListener((o, was, is) -> speaker.close());
   }
 
+  public Presentation presentation() {
+    return presentation;
+  }
+
   /** Asks what to show on the stage. */
   public void openStageChooser() {
     stageMenu.toggle();
