@@ -66,9 +66,10 @@ if "%FIRST:~0,1%"=="-" exit /b 0
 exit /b 1
 
 :no_shell
-rem Errorlevel 0 unless an argument asks for a shell instead of the window.
+rem Errorlevel 0 unless an argument asks for a shell or a file instead of the window.
 if "%~1"=="" exit /b 0
 if "%~1"=="--shell" exit /b 1
+if "%~1"=="--export" exit /b 1
 shift
 goto no_shell
 

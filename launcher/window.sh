@@ -4,7 +4,7 @@
 wants_window() { # ARGUMENTS...: no subcommand, or one that opens windows; and not asking for help or for a shell
   for argument in "$@"; do
     case $argument in
-      -h | --help | -V | --version | --list | --shell) return 1 ;;
+      -h | --help | -V | --version | --list | --shell | --export | --export=*) return 1 ;;
     esac
   done
   while [ $# -gt 0 ]; do
@@ -18,6 +18,14 @@ wants_window() { # ARGUMENTS...: no subcommand, or one that opens windows; and n
     esac
   done
   return 0
+}
+
+exports_talk() { # ARGUMENTS...: it draws the stage without a display; and not asking for help
+  case " $* " in
+    *" -h "* | *" --help "*) return 1 ;;
+    *" present "*"--export "* | *" present "*"--export="*) return 0 ;;
+  esac
+  return 1
 }
 
 has_library() { # FILE NAME
@@ -128,6 +136,8 @@ need_window_system() { # LOG ARGUMENTS...: all that these arguments need; LOG as
         need_display
         need_glibc
         need_libraries window "$install_log"
+      elif exports_talk "$@"; then
+        need_libraries headless "$install_log"
       fi
       ;;
   esac

@@ -128,6 +128,8 @@ class LauncherScriptTest {
         "--lang zh drill --shell on-call",
         "run x",
         "present --list",
+        "present paxos --export talk.html",
+        "present --export=talk.html paxos",
         "smoke --help"
       })
   void headlessCommandsRunWithoutDisplay(String line) throws Exception {
