@@ -40,9 +40,11 @@ final class AnimatedPng {
     ColourTable colours = new ColourTable(frames);
     boolean moves = frames.size() > 1;
     out.writeBytes(HexFormat.of().parseHex(SIGNATURE));
-    chunk("IHDR", bytes(13).putInt(width).putInt(height).put(BITS).put(INDEXED).array());
+    ByteBuffer header = ByteBuffer.allocate(13);
+    header.putInt(width).putInt(height).put(BITS).put(INDEXED);
+    chunk("IHDR", header.array());
     if (moves) {
-      chunk("acTL", bytes(8).putInt(frames.size()).putInt(1).array());
+      chunk("acTL", ByteBuffer.allocate(8).putInt(frames.size()).putInt(1).array());
     }
     chunk("PLTE", colours.toBytes());
     chunk("tRNS", new byte[1]);
@@ -59,7 +61,7 @@ final class AnimatedPng {
       if (i == 0) {
         chunk("IDAT", data);
       } else {
-        chunk("fdAT", bytes(4 + data.length).putInt(sequence++).put(data).array());
+        chunk("fdAT", ByteBuffer.allocate(4 + data.length).putInt(sequence++).put(data).array());
       }
       before = pixels;
     }
@@ -90,10 +92,11 @@ final class AnimatedPng {
   }
 
   private void frameControl(int top, int rows, long shownMs) {
-    ByteBuffer control = bytes(26).putInt(sequence++);
-    control.putInt(width).putInt(rows).putInt(0).putInt(top);
+    ByteBuffer control = ByteBuffer.allocate(26);
+    control.putInt(sequence++).putInt(width).putInt(rows).putInt(0).putInt(top);
     control.putShort((short) Math.min(shownMs, Short.MAX_VALUE)).putShort(MS_PER_SECOND);
-    chunk("fcTL", control.put(KEEP_FRAME).put(DRAW_OVER).array());
+    control.put(KEEP_FRAME).put(DRAW_OVER);
+    chunk("fcTL", control.array());
   }
 
   private static byte[] deflate(byte[] data) {
@@ -110,14 +113,11 @@ final class AnimatedPng {
   }
 
   private void chunk(String type, byte[] data) {
-    ByteBuffer chunk = bytes(12 + data.length).putInt(data.length);
-    chunk.put(type.getBytes(StandardCharsets.US_ASCII)).put(data);
+    ByteBuffer chunk = ByteBuffer.allocate(12 + data.length);
+    chunk.putInt(data.length).put(type.getBytes(StandardCharsets.US_ASCII)).put(data);
     CRC32 checksum = new CRC32();
     checksum.update(chunk.array(), 4, 4 + data.length);
-    out.writeBytes(chunk.putInt((int) checksum.getValue()).array());
-  }
-
-  private static ByteBuffer bytes(int size) {
-    return ByteBuffer.allocate(size);
+    chunk.putInt((int) checksum.getValue());
+    out.writeBytes(chunk.array());
   }
 }
