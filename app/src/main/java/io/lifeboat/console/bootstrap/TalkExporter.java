@@ -1,5 +1,7 @@
 package io.lifeboat.console.bootstrap;
 
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
@@ -56,7 +58,9 @@ public final class TalkExporter {
     System.setProperty("prism.order", "sw");
     JavaLogging.install();
     Path folder = createFolder();
-    Session session = Session.of(new EmbeddedCluster(demo.cluster().apply(seed)), null, demo);
+    // The cluster of an incident is meant for a trainee, who may not inject faults.
+    ClusterConfig config = demo.cluster().apply(seed).withAccess(Access.FULL);
+    Session session = Session.of(new EmbeddedCluster(config), null, demo);
     Runnable close =
         () -> {
           session.close();

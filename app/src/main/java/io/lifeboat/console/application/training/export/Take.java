@@ -24,7 +24,7 @@ public final class Take {
   private static final long CHART_GAP_MS = 650;
 
   /** After each such time, frames are a millisecond further apart, so a long wait stays small. */
-  private static final long SLOWING_MS = 150;
+  private static final long SLOWING_MS = 100;
 
   private final Talk talk;
   private final Demo.Part part;
@@ -59,8 +59,12 @@ public final class Take {
   }
 
   private long restMs() {
-    // Queues and replays take the time that the author has given them.
-    boolean develops = part.again() != null || part.show() == StagePicture.TRAFFIC;
+    // Without a condition, only the author's time says when a step has had its effect.
+    boolean develops =
+        part.again() != null
+            || part.show() == StagePicture.TRAFFIC
+            || part.inRealTime()
+            || (part.until() == Demo.Condition.NOTHING && !part.steps().isEmpty());
     long restMs = Math.max(LEAST_REST_MS, part.restMs());
     restMs = develops ? restMs : Math.min(restMs, MOST_REST_MS);
     return part.inRealTime() ? Math.min(restMs, part.restMs() - ENDING_MS) : restMs;

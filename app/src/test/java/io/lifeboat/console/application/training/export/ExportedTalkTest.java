@@ -91,6 +91,12 @@ class ExportedTalkTest {
     }
   }
 
+  @Test
+  void incidentMayInjectItsFaults() throws Exception {
+    assertThat(run("forty-three-seconds")).as(Files.readString(folder.resolve("said"))).isZero();
+    assertThat(Files.size(folder.resolve("talk.html"))).isLessThan(10_000_000);
+  }
+
   private static void clickThrough(Chromium browser) throws IOException {
     press(browser, "PageDown", "1");
     assertThat(text(browser, ".caption")).isEqualTo(MARKUP);
@@ -134,9 +140,18 @@ class ExportedTalkTest {
   }
 
   private Path export() throws IOException, InterruptedException {
+    int code = run(Files.writeString(folder.resolve("talk.json"), TALK).toString());
+
+    assertThat(Files.readString(folder.resolve("said")))
+        .contains("Recorded part 3 of 3", "Part 3: The event")
+        .doesNotContain("Part 1:", "Part 2:", "Exception");
+    assertThat(code).isEqualTo(1);
+    return folder.resolve("talk.html");
+  }
+
+  private int run(String talk) throws IOException, InterruptedException {
     Path home = Files.createDirectory(folder.resolve("home"));
     Path temporary = Files.createDirectory(folder.resolve("tmp"));
-    Path talk = Files.writeString(folder.resolve("talk.json"), TALK);
     Path file = folder.resolve("talk.html");
     Path said = folder.resolve("said");
     List<String> command = new ArrayList<>();
@@ -145,7 +160,7 @@ class ExportedTalkTest {
         .filter(flag -> flag.startsWith("--"))
         .forEach(command::add);
     command.addAll(List.of("-Duser.home=" + home, "-Djava.io.tmpdir=" + temporary));
-    command.addAll(List.of(Launcher.class.getName(), "present", talk.toString()));
+    command.addAll(List.of(Launcher.class.getName(), "present", talk));
     command.addAll(List.of("--lang", "en", "--export", file.toString()));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().clear();
@@ -158,12 +173,8 @@ class ExportedTalkTest {
       process.destroyForcibly();
     }
 
-    assertThat(Files.readString(said))
-        .contains("Recorded part 3 of 3", "Part 3: The event")
-        .doesNotContain("Part 1:", "Part 2:", "Exception");
-    assertThat(process.exitValue()).isEqualTo(1);
     assertThat(home.toFile().list()).isSubsetOf(".cache");
     assertThat(temporary).isEmptyDirectory();
-    return file;
+    return process.exitValue();
   }
 }
