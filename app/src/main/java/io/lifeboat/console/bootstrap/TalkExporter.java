@@ -105,7 +105,7 @@ public final class TalkExporter {
     Stage stage = new Stage();
     console.open(stage, preferences, () -> {});
     ConsoleWindow window = console.window();
-    new TalkRecorder(window.presentation(), window.scene().getRoot(), window::drawNow, onSlide)
+    new TalkRecorder(window.presentation(), stage.getScene().getRoot(), window::drawNow, onSlide)
         .record(demo, seed)
         .whenComplete(
             (_, error) -> {

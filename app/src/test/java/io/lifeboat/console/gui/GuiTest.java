@@ -513,9 +513,13 @@ abstract class GuiTest {
 
   /** Presses a forward key as a speaker does, who lets the audience see a part first. */
   void pressAfterPause(KeyCode forward) throws Exception {
+    pauseAsSpeaker();
+    press(forward);
+  }
+
+  void pauseAsSpeaker() throws Exception {
     awaitFrames();
     org.awaitility.Awaitility.await().pollDelay(SPEAKERS_PAUSE).until(() -> true);
-    press(forward);
   }
 
   void await(String what, BooleanSupplier condition) {

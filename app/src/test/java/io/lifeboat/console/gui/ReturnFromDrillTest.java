@@ -253,8 +253,8 @@ class ReturnFromDrillTest extends GuiTest {
     await("Raft", () -> isThere("heal-all") && textOf("run-facts").startsWith("Raft"));
     await("the selected node", () -> textOf("face-name").equals("n3"));
     assertThat(clusters).hasSize(2);
-    // The robot holds the scene that it last typed into.
-    type("2");
+    // A scene holds the node that was last clicked, until the next click.
+    click("node-n2");
     await(
         "the release of the replaced window",
         () -> {

@@ -28,6 +28,7 @@ final class SeenFigures {
    */
   void noteAndPress(int number, KeyCode key) throws Exception {
     Measure measure = demo.part(number).figure();
+    window.pauseAsSpeaker();
     window.onFx(
         () -> {
           if (measure != null) {

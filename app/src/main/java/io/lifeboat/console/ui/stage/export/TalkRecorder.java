@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Clicks through a talk as a speaker would, and makes a slide of each card and each part. */
 public final class TalkRecorder {
-  private static final long CLOSING_CARD_WAIT_MS = 2_000;
-
   private final Presentation presentation;
   private final StageCamera camera;
   private final Consumer<Slide> onSlide;
@@ -29,7 +27,6 @@ public final class TalkRecorder {
   private CompletableFuture<Void> encoded = CompletableFuture.completedFuture(null);
   private int recordedParts;
   private @Nullable Take take;
-  private @Nullable Long closingSinceMs;
 
   /**
    * Creates the recorder of one window.
@@ -75,15 +72,10 @@ public final class TalkRecorder {
       presentation.step(1);
     } else if (talk.phase() == Talk.Phase.SCRIPT && talk.number() > recordedParts) {
       recordPart(talk, nowMs);
-    } else if (talk.phase() == Talk.Phase.CLOSING && isClosingCardComplete(nowMs)) {
+    } else if (talk.phase() == Talk.Phase.CLOSING && !talk.isChecking()) {
       recordCard();
       played.complete(null);
     }
-  }
-
-  private boolean isClosingCardComplete(long nowMs) {
-    closingSinceMs = closingSinceMs == null ? nowMs : closingSinceMs;
-    return nowMs - closingSinceMs >= CLOSING_CARD_WAIT_MS;
   }
 
   private void recordCard() {
