@@ -23,7 +23,7 @@ import javafx.scene.layout.Region;
 final class StagePictures {
   private static final TextFit WHOLE = new TextFit(85, 37);
   private static final TextFit STREAMS = new TextFit(48, 20);
-  private static final TextFit ONE_GRID = new TextFit(56, 17);
+  private static final TextFit ONE_GRID = new TextFit(56, 23);
 
   private final PresentationHost host;
   private final Lazy<FigureColumn> figures;
