@@ -54,18 +54,20 @@ final class DifferenceHeadline {
           : Text.of(HeadlineMsg.VALUE_FAILS_CHECKSUM, node, shorten(changedKey));
     }
     Text what =
-        detection.keys().stream()
-            .filter(keys -> keys.node().equals(node) && !keys.differences().isEmpty())
-            .findFirst()
-            .map(
-                keys ->
-                    keys.total() == 1
-                        ? Text.of(
-                            HeadlineMsg.DIFFERS_IN_KEY,
-                            node,
-                            shorten(keys.differences().getFirst().key()))
-                        : Text.of(HeadlineMsg.DIFFERS_IN_KEYS, node, keys.total()))
-            .orElseGet(() -> Text.of(HeadlineMsg.DIFFERS, node));
+        difference.suspects().size() > 1
+            ? Text.of(HeadlineMsg.SEVERAL_DIFFER, Wording.of(difference.suspects()))
+            : detection.keys().stream()
+                .filter(keys -> keys.node().equals(node) && !keys.differences().isEmpty())
+                .findFirst()
+                .map(
+                    keys ->
+                        keys.total() == 1
+                            ? Text.of(
+                                HeadlineMsg.DIFFERS_IN_KEY,
+                                node,
+                                shorten(keys.differences().getFirst().key()))
+                            : Text.of(HeadlineMsg.DIFFERS_IN_KEYS, node, keys.total()))
+                .orElseGet(() -> Text.of(HeadlineMsg.DIFFERS, node));
     List<NodeId> others =
         difference.groups().stream()
             .flatMap(group -> group.nodes().stream())

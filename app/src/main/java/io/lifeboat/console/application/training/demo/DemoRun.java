@@ -34,6 +34,9 @@ public final class DemoRun {
   /** How long a part that is only prepared stays, so that its faults can take effect. */
   private static final long PREPARED_NANOS = 1_000 * NANOS_PER_MS;
 
+  /** How long a figure stays after its event, although the next part has been asked for. */
+  private static final long FIGURE_NANOS = 1_000 * NANOS_PER_MS;
+
   private final Demo demo;
 
   /** The number of the first part that runs on this cluster. */
@@ -48,6 +51,7 @@ public final class DemoRun {
   private long restNanos;
   private long earlierNanos;
   private long lastNanos;
+  private long waitedUntilNanos;
 
   /** Null while the cluster starts, and after an interruption. */
   private @Nullable WaitCondition awaited;
@@ -215,6 +219,12 @@ public final class DemoRun {
     }
   }
 
+  /** Returns from the end to the part that was shown last. */
+  void reopen(long nowNanos) {
+    isOver = false;
+    resumeAt(nowNanos);
+  }
+
   /** Shows the previous part without repeating its steps. */
   public void goBack() {
     partsBack = Math.clamp(partsBack + 1, 0, Math.max(0, partIndex + 1 - firstNumber));
@@ -253,13 +263,16 @@ public final class DemoRun {
     if (current().inRealTime() || isPreparing) {
       return restNanos <= 0;
     }
-    return partsBack == 0 && (asked || (advancesByItself() && restNanos <= 0));
+    boolean isSeen =
+        current().figure() == null || hasTimedOut || lastNanos - waitedUntilNanos >= FIGURE_NANOS;
+    return isSeen && partsBack == 0 && (asked || (advancesByItself() && restNanos <= 0));
   }
 
   private void checkProgress(ConsoleState state, long nowNanos) {
     long passedNanos = nowNanos - lastNanos;
     lastNanos = nowNanos;
     if (isWaiting()) {
+      waitedUntilNanos = nowNanos;
       long limitMs = partIndex < 0 ? START_LIMIT_MS : current().lastStepMs() + current().atMostMs();
       hasEventHappened =
           actions.isDone() && (awaited == null ? isReady(state) : awaited.isMet(state));

@@ -50,6 +50,9 @@ public final class Talk {
   /** The part for which another cluster was asked for, or null. */
   private @Nullable Integer leavingFor;
 
+  /** Whether the cluster behind the closing card is still as the last part left it. */
+  private boolean canReopen;
+
   private @Nullable LossCheck check;
 
   /** What follows the check, or null. */
@@ -224,9 +227,10 @@ public final class Talk {
   }
 
   private void close() {
+    startCheck();
+    canReopen = question == null && check == null && !demo.isAuto() && !run.isTimed();
     question = null;
     enter(Phase.CLOSING);
-    startCheck();
   }
 
   private void enter(Phase next) {
@@ -254,6 +258,9 @@ public final class Talk {
   public List<Command> previous() {
     if (phase == Phase.IMPROVISING) {
       return returnToScript();
+    } else if (phase == Phase.CLOSING && canReopen) {
+      run.reopen(nowNanos);
+      enter(Phase.SCRIPT);
     } else if (phase == Phase.CLOSING) {
       jumpTo(Math.max(1, run.number()));
     } else if (phase == Phase.SCRIPT && run.hasEarlierPart()) {

@@ -12,24 +12,33 @@ import io.lifeboat.console.application.state.timeline.Interval;
  * @param isOngoing whether that time still lasts
  */
 public record TimeWithoutService(long lastMicros, boolean isOngoing) {
+  /** Service that lasts less than this has not ended an outage, though its time does not count. */
+  private static final long RELAPSE_MICROS = 2_000_000;
+
   static TimeWithoutService of(ConsoleState state) {
     long last = 0;
     boolean isOngoing = false;
+    boolean goesOn = false;
     boolean hasStarted = false;
     for (Interval<ClientAvailability> each : state.timeline().clients().within(0, Long.MAX_VALUE)) {
       switch (each.value()) {
         case UNAVAILABLE, REFUSED -> {
           if (hasStarted) {
             long length = each.endMicros(state.nowMicros()) - each.fromMicros();
-            last = isOngoing ? last + length : length;
+            last = goesOn ? last + length : length;
+            goesOn = true;
             isOngoing = true;
           }
         }
         case SERVED -> {
           hasStarted = true;
           isOngoing = false;
+          goesOn &= each.endMicros(state.nowMicros()) - each.fromMicros() < RELAPSE_MICROS;
         }
-        case IDLE -> isOngoing = false;
+        case IDLE -> {
+          isOngoing = false;
+          goesOn = false;
+        }
         case PAUSED -> {}
       }
     }

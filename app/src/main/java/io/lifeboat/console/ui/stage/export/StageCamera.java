@@ -59,6 +59,7 @@ final class StageCamera {
     if (root.getLayoutBounds().getWidth() != Film.WIDTH) {
       prepare();
     }
+    stopCaching(root);
     SnapshotParameters parameters = new SnapshotParameters();
     parameters.setViewport(new Rectangle2D(0, 0, Film.WIDTH, Film.HEIGHT));
     root.snapshot(parameters, image)
@@ -73,6 +74,14 @@ final class StageCamera {
             0,
             Film.WIDTH);
     return new Frame(atMs, pixels);
+  }
+
+  /** A node outside its window is never painted there, and its cached picture may go stale. */
+  private static void stopCaching(Node node) {
+    node.setCache(false);
+    if (node instanceof Parent parent) {
+      parent.getChildrenUnmodifiable().forEach(StageCamera::stopCaching);
+    }
   }
 
   String caption() {

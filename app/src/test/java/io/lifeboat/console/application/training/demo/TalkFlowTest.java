@@ -186,6 +186,30 @@ class TalkFlowTest {
   }
 
   @Test
+  void earlyClickKeepsFigureAndCardLeadsBackToSameCluster() {
+    Demo demo =
+        SampleDemo.parse(
+            """
+            {"title": "T", "parts": [
+              {"say": "A", "until": "new-leader", "figure": "term", "lesson": "Seen."}]}
+            """);
+    Talk talk = talk(demo.from(1));
+    facts.add(new Fact.WritesCounted(10, 0L));
+    pass(talk, 3);
+    talk.next();
+    facts.killed(1).ready(2, 2);
+    pass(talk, 3);
+
+    assertThat(talk.phase()).isEqualTo(Talk.Phase.CLOSING);
+    assertThat(TalkLesson.allOf(demo, talk.figures()).getFirst().figure().value()).hasValue(2);
+
+    talk.previous();
+    pass(talk, 9);
+    assertThat(talk.phase()).isEqualTo(Talk.Phase.SCRIPT);
+    assertThat(reopened).isEmpty();
+  }
+
+  @Test
   void damageOfQuestionIsNotRepairedAutomatically() {
     Talk talk = talk(DEMO.from(3));
     facts.add(new Fact.SwitchChanged(SwitchName.AUTO_REPAIR, true));

@@ -40,6 +40,13 @@ class TimeWithoutServiceTest {
   }
 
   @Test
+  void momentOfServiceDoesNotEndOutage() {
+    fail().pause(13_000).add(new Fact.ServiceAvailable(13_000)).pause(300).levels(1, 1, 1, 6);
+    fail().pause(2_000).add(new Fact.ServiceAvailable(2_000));
+    assertTime(15, false);
+  }
+
+  @Test
   void sleepNeitherCountsNorEndsOutage() {
     fail().pause(2_000).add(new Fact.MachinePaused(60_000)).pause(61_000).levels(1, 1, 1, 6);
     assertTime(3, true);
