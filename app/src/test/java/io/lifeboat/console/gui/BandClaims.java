@@ -1,10 +1,12 @@
 package io.lifeboat.console.gui;
 
+import com.google.common.collect.Sets;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
@@ -198,6 +200,14 @@ final class BandClaims {
 
   /** By how many the voters that work together exceed a majority. */
   private int spare() {
-    return state.topology().availableCount(state.service().leader()) - (voters() / 2 + 1);
+    Topology now = state.topology();
+    int fewestFatal =
+        Sets.powerSet(now.running()).stream()
+            .filter(left -> !new Topology(now.voters(), left, now.cut()).hasQuorum())
+            .mapToInt(left -> now.running().size() - left.size())
+            .min()
+            .orElseThrow();
+    return Math.min(
+        now.availableCount(state.service().leader()) - (voters() / 2 + 1), fewestFatal - 1);
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.engine;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
@@ -56,6 +57,11 @@ public interface EngineAdapter {
    */
   default List<String> recoveryLines(NodeId survivor, ConsoleState state) {
     return List.of();
+  }
+
+  /** Whether the event says that a member has started another cluster with the engine's means. */
+  default boolean startsNewHistory(ClusterEvent event) {
+    return false;
   }
 
   /** Lines for a shell, with the programs that the cluster's version of the engine has. */

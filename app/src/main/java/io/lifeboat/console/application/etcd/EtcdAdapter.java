@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.engine.ShellEnvironment;
+import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
@@ -69,6 +70,11 @@ public final class EtcdAdapter implements EngineAdapter {
   @Override
   public List<String> recoveryLines(NodeId survivor, ConsoleState state) {
     return EtcdctlCommands.toRecover(survivor, state);
+  }
+
+  @Override
+  public boolean startsNewHistory(ClusterEvent event) {
+    return event.explanation().key() == EtcdMsg.HISTORY_RESTARTED_WHY;
   }
 
   @Override

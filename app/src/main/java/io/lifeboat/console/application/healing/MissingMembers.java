@@ -3,13 +3,12 @@ package io.lifeboat.console.application.healing;
 import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.DetectionMsg;
-import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.FactsMsg;
-import io.lifeboat.console.application.text.MessageKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,8 +16,6 @@ import java.util.stream.Stream;
 
 /** The nodes that a failed repair or a recovery has left outside, unless others have joined. */
 final class MissingMembers {
-  private static final Set<MessageKey> RECOVERIES =
-      Set.of(DetectionMsg.QUORUM_RECOVERED_WHY, EtcdMsg.HISTORY_RESTARTED_WHY);
   private static final long LEAVING_MICROS = 30_000_000;
 
   private MissingMembers() {}
@@ -46,7 +43,10 @@ final class MissingMembers {
   private static Set<NodeId> findMembersBeforeRecovery(ConsoleState state) {
     ClusterEvent recovery =
         state.events().reversed().stream()
-            .filter(event -> RECOVERIES.contains(event.explanation().key()))
+            .filter(
+                event ->
+                    event.explanation().key() == DetectionMsg.QUORUM_RECOVERED_WHY
+                        || EngineAdapters.of(state).startsNewHistory(event))
             .findFirst()
             .filter(event -> !hasRemovedSince(event.atMicros(), state))
             .orElse(null);

@@ -170,6 +170,8 @@ final class Truth {
             .filter(node -> !recovering.getOrDefault(node, false))
             .toList();
     long best = up.contains(leads) ? up.stream().filter(node -> isLinked(leads, node)).count() : 0;
+    int quorum = all.size() / 2 + 1;
+    int fewestFatal = up.size();
     for (int subset = 1; subset < 1 << up.size(); subset++) {
       List<NodeId> group = new ArrayList<>();
       for (int i = 0; i < up.size(); i++) {
@@ -180,8 +182,12 @@ final class Truth {
       if (group.stream().allMatch(a -> group.stream().allMatch(b -> isLinked(a, b)))) {
         best = Math.max(best, group.size());
       }
+      if (group.stream()
+          .noneMatch(a -> group.stream().filter(b -> isLinked(a, b)).count() >= quorum)) {
+        fewestFatal = Math.min(fewestFatal, up.size() - group.size());
+      }
     }
-    return (int) best - (all.size() / 2 + 1);
+    return Math.min((int) best - quorum, fewestFatal - 1);
   }
 
   private boolean isLinked(NodeId a, NodeId b) {

@@ -200,6 +200,8 @@ class DemoTest {
 
     carriedOut(facts.killed(2), kill).pause(300).ready(3, 3);
     after(run, picture(facts), 0.1);
+    assertThat(run.number()).as("its figure has only just appeared").isEqualTo(2);
+    after(run, picture(facts), 1);
     assertThat(run.number()).isEqualTo(3);
     while (run.number() < 6) {
       run.skipToNext();
