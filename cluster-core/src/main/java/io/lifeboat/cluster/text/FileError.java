@@ -50,7 +50,7 @@ public enum FileError implements Template {
       "a trainee may not use \"{0}\", so it cannot be in the \"cure\" of a drill. If others must"
           + " end the fault, give its malfunction \"repairedAfterMs\", and write \"cure\": []"),
   NO_REVERT_ON_STAGE("a demonstration has no \"revert\"; use \"heal-all\", and then \"rearm\""),
-  TOO_MANY_LESSONS("the closing card has room for {0#} lessons"),
+  TOO_MANY_LESSONS("the closing card has room for {0} lessons"),
   NO_POINTS("no task is worth any points"),
   STEPS_IN_ORDER("steps must be in the order of their time"),
   AT_LEAST_FOUND("\"{0}\" of at least {1}, found {2}"),

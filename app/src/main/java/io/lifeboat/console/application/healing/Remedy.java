@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.RejoinNode;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.command.NemesisCommand.UnfreezeNode;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FaultKind;
@@ -203,8 +204,14 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
         || links.stream().anyMatch(link -> link.from().equals(node) || link.to().equals(node));
   }
 
-  /** A node is not started into a fault that may end it again. */
+  /**
+   * A node is not started into a fault that may end it again. A switch is written to the log, so
+   * the clients must reach a leader first.
+   */
   boolean needs(Remedy other) {
+    if (command instanceof SwitchCommand) {
+      return !(other.command instanceof SwitchCommand);
+    }
     return cause == Cause.STOPS_NODES
         && other.cause == Cause.DISTURBS_NODES
         && !Collections.disjoint(nodes, other.nodes);

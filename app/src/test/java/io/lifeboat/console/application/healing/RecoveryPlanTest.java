@@ -6,11 +6,14 @@ import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.Language;
@@ -110,6 +113,16 @@ class RecoveryPlanTest {
 
     assertThat(names(facts))
         .containsExactly("End partition", "End overload", "Start n4", "Start n5");
+  }
+
+  @Test
+  void switchIsReleasedOnlyOnceClientsReachLeader() {
+    Facts facts =
+        Facts.healthy(3)
+            .add(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON));
+    partitioned(facts, Set.of(NodeId.CLIENT), Set.of(N1));
+
+    assertThat(names(facts)).containsExactly("End partition", "Let the policy decide “read-only”");
   }
 
   @Test

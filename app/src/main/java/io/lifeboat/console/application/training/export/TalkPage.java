@@ -55,6 +55,7 @@ public record TalkPage(
                 "talk.js",
                 (_, in) -> new String(in.readAllBytes(), StandardCharsets.UTF_8))
             .replace("\r\n", "\n");
+    // A template escapes every value, so the script is added afterwards.
     return new HtmlPage("talk.html", title, messages)
         .with("theme", isDark ? "dark" : "light")
         .with("width", Film.WIDTH)
@@ -63,9 +64,9 @@ public record TalkPage(
         .with("keys", ExportMsg.KEYS)
         .with(
             "sections", IntStream.range(0, slides.size()).mapToObj(i -> section(i, title)).toList())
-        .with("script", script)
         .with("scriptHash", hash(script))
-        .render();
+        .render()
+        .replace("</body>", "<script>" + script + "</script>\n</body>");
   }
 
   private Section section(int number, String title) {
