@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state.clients;
 import io.lifeboat.console.application.state.ClientRates;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.RecentService;
+import io.lifeboat.console.application.state.ServiceStatus;
 import java.util.OptionalLong;
 
 /**
@@ -19,8 +20,15 @@ public record ServiceFigures(double servedPercent, double p99Ms, long notServed)
     RecentService now = RecentService.of(state);
     OptionalLong p99 = now.p99Ms();
     return new ServiceFigures(
-        state.run().isStarting() ? Double.NaN : now.servedPercent(),
+        state.run().isStarting() || precedesOutage(now, state) ? Double.NaN : now.servedPercent(),
         p99.isPresent() ? (double) p99.getAsLong() : client.p99Ms(),
         client.account().total().counts().notServed());
+  }
+
+  /** In the first second of an outage, every request that has an outcome is older than it. */
+  private static boolean precedesOutage(RecentService now, ConsoleState state) {
+    return state.service().status() == ServiceStatus.DOWN
+        && now.missed() == 0
+        && now.counts().fromReplica() == 0;
   }
 }

@@ -71,7 +71,9 @@ public final class ClientsPanel extends HBox {
 
   public void show(ConsoleState state, long nowNanos) {
     boolean isDue = nowNanos - shownNanos >= (eventful ? EVENTFUL_NANOS : CALM_NANOS);
-    if (shown == null || (isDue && shown.lastSequence() != state.lastSequence())) {
+    if (shown == null
+        || shown.service().status() != state.service().status()
+        || (isDue && shown.lastSequence() != state.lastSequence())) {
       shown = state;
       shownNanos = nowNanos;
       showFigures();

@@ -244,6 +244,8 @@ public final class RingView extends Region {
     RingViewModel model = RingViewModel.of(state);
     RingViewModel before = last;
     if (before == null || !model.hasSameAppearance(before)) {
+      // A candidate's mark has a dot for each vote, and the label next to it counts the same votes.
+      electionLayer.show(state);
       render(model);
     }
   }
