@@ -100,7 +100,7 @@ public final class CompositionRoot {
     appearance =
         new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
     display = new Display(store.latest());
-    display.reduceMotionProperty().set(preferences.reduceMotion());
+    display.apply(preferences);
     commands =
         ConsoleStores.isTraineeCluster(cluster)
             ? CommandService.ofTrainee(cluster, store::latest)

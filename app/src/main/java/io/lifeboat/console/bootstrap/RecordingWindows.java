@@ -141,7 +141,7 @@ public final class RecordingWindows implements AutoCloseable {
     Appearance appearance =
         new Appearance(WindowPreferences.theme(preferences.theme()), preferences.textScale());
     Display display = new Display(player.latest());
-    display.reduceMotionProperty().set(preferences.reduceMotion());
+    display.apply(preferences);
     CommandService commands =
         CommandService.ofRecording(new RecordedCluster(player::latest), player::latest);
     Stage stage = new Stage();

@@ -96,14 +96,16 @@ final class WindowPreferences {
                 screen.getVisualBounds().contains(place.x() + place.width() / 2, place.y() + 20));
   }
 
-  /** Calls the listener whenever the user chooses a language or an appearance. */
+  /** Calls the listener whenever the user chooses a language, an appearance or a view. */
   void addChoiceListener(Runnable listener) {
     Stream.of(
             i18n.languageProperty(),
             appearance.themeProperty(),
             appearance.textScaleProperty(),
-            display.reduceMotionProperty())
+            display.reduceMotionProperty(),
+            display.detailsChoice())
         .forEach(choice -> choice.addListener((o, was, is) -> listener.run()));
+    display.openedPages().subscribe(listener);
   }
 
   /** Adds what the user has chosen since the last call. */
@@ -112,7 +114,8 @@ final class WindowPreferences {
         before
             .withTourSeen(before.tourSeen() || window.hasSeenTour())
             .withTextScale(appearance.normalTextScale())
-            .withReduceMotion(display.reduceMotionProperty().get());
+            .withReduceMotion(display.reduceMotionProperty().get())
+            .withView(display.detailsChoice().get(), display.openedPages());
     if (i18n.language() != language) {
       language = i18n.language();
       after = after.withLanguage(language);

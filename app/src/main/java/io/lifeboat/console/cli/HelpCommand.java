@@ -8,14 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** {@code help run} prints the same as {@code run --help}. */
 @Command(description = "${cli.summary-help}")
 final class HelpCommand extends BaseCommand {
+  static final String ALL = "--all";
+
   @Parameters(paramLabel = "COMMAND", description = "${cli.parameter-help}")
   private List<String> words = new ArrayList<>();
+
+  @Option(names = ALL, arity = "0", description = "${cli.option-help-all}")
+  private boolean all;
 
   HelpCommand(CommandContext context) {
     super(context);
@@ -23,6 +29,10 @@ final class HelpCommand extends BaseCommand {
 
   @Override
   protected int run() {
+    if (words.isEmpty() && !all) {
+      ShortHelp.print(terminal, messages);
+      return ExitCode.HOLDS;
+    }
     CommandLine command = spec.root().commandLine();
     for (String word : words) {
       CommandLine below = command.getSubcommands().get(word);

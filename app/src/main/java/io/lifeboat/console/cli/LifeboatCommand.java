@@ -133,6 +133,10 @@ public final class LifeboatCommand {
     line.setExecutionExceptionHandler((e, command, parsed) -> reportFailure(messages, e));
     line.setExecutionStrategy(
         parsed -> {
+          if (parsed.isUsageHelpRequested() && !parsed.unmatched().contains(HelpCommand.ALL)) {
+            ShortHelp.print(terminal, messages);
+            return ExitCode.HOLDS;
+          }
           Integer helped = CommandLine.executeHelpRequest(parsed);
           if (helped != null) {
             return helped;

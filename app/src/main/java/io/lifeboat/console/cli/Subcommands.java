@@ -156,6 +156,15 @@ final class Subcommands {
     return arguments.stream().filter(ALL::containsKey).findFirst().orElse("");
   }
 
+  static CliMsg summary(String name) {
+    return GROUPS.stream()
+        .flatMap(group -> group.entries.stream())
+        .filter(entry -> entry.name.equals(name))
+        .findAny()
+        .orElseThrow()
+        .summary;
+  }
+
   static boolean isInternal(String name) {
     return INTERNAL.containsKey(name);
   }

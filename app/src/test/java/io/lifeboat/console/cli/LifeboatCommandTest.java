@@ -19,6 +19,7 @@ import io.lifeboat.console.application.check.Examples;
 import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.scenario.BuiltInScenarios;
+import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.cli.common.ConsoleOptions;
 import io.lifeboat.console.cli.common.ConsoleOptions.ThemeChoice;
@@ -320,7 +321,7 @@ class LifeboatCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"en", "zh"})
   void printsHelpInBothLanguages(String language) {
-    assertThat(execute("--lang", language, "--help")).isZero();
+    assertThat(execute("--lang", language, "help", "--all")).isZero();
     assertThat(out.toString())
         .contains(
             "--nodes",
@@ -353,9 +354,32 @@ class LifeboatCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--help", "-h", "-Vh"})
-  void helpListsEverySubcommandForUsersOnOneLine(String option) {
-    assertThat(execute(option)).isZero();
+  @CsvSource({"en,--help", "en,-h", "en,-Vh", "en,help", "zh,--help"})
+  void helpFitsOneScreen(String language, String option) {
+    assertThat(execute("--lang", language, option)).isZero();
+    assertThat(out.toString()).contains("  drill ", "  put ", "--nodes", "lifeboat help --all");
+    assertThat(out.toString().lines())
+        .hasSizeLessThan(24)
+        .allSatisfy(line -> assertThat(Columns.width(line)).as(line).isLessThanOrEqualTo(80));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "set price 100,lifeboat put price 100",
+    "kill n2,lifeboat do kill n2",
+    "Heal-All,lifeboat do heal-all",
+    "repair n3,lifeboat do rebuild n3",
+    "stats,status"
+  })
+  void unknownCommandSuggestsWhatWasMeant(String typed, String meant) {
+    assertThat(execute((typed + " --lang en").split(" ", -1))).isEqualTo(2);
+    assertThat(err.toString()).contains("did you mean " + meant + "?");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"help", "--help"})
+  void fullHelpListsEverySubcommandForUsersOnOneLine(String option) {
+    assertThat(execute(option, "--all")).isZero();
     List<String> internal = List.of("manual", "relay", "agent");
     assertThat(Subcommands.names())
         .containsAll(internal)

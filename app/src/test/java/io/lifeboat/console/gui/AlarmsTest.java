@@ -52,7 +52,7 @@ class AlarmsTest extends GuiTest {
     await("the banner", () -> isThere("alarm-banner"));
     await(
         "its words",
-        () -> textOf("banner-title").equals("Clients are served. No further failure tolerated."));
+        () -> textOf("banner-title").equals("Clients are served. No other node may fail."));
     assertThat(textOf("banner-priority")).isEqualTo("Urgent");
     click("show-alarms");
     await(
@@ -81,7 +81,7 @@ class AlarmsTest extends GuiTest {
               return textOf("banner-title");
             });
 
-    assertThat(title).isEqualTo("No further failure tolerated");
+    assertThat(title).isEqualTo("No other node may fail");
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -87,6 +88,9 @@ abstract class GuiTest {
   /** Whether the console has never been opened before. */
   boolean firstStart;
 
+  /** Whether the user has neither turned on Details nor opened any of the further pages. */
+  boolean isNewcomer;
+
   /** Records the run; a test that wants a recording says so before it opens the window. */
   RunRecording recording = RunRecording.NONE;
 
@@ -107,6 +111,8 @@ abstract class GuiTest {
             .withTheme(ThemeChoice.LIGHT)
             .withReduceMotion(false)
             .withTourSeen(!firstStart)
+            .withView(
+                !isNewcomer, isNewcomer ? Set.of() : Set.of("class", "recordings", "comparison"))
             .withSelectedTab("dock", firstStart ? "clients" : "occurrences");
     onFx(
         () -> {
@@ -291,6 +297,7 @@ abstract class GuiTest {
 
   /** Scrolls until it is in sight, as the focus does by keyboard. */
   void reveal(String id) throws Exception {
+    awaitInScene(id);
     onFx(
         () -> {
           scrollTo(find(id));
@@ -298,7 +305,14 @@ abstract class GuiTest {
         });
   }
 
+  /** What a click has opened enters the scene, and gets its contents, with the next frames. */
+  private void awaitInScene(String id) throws Exception {
+    await("a node with the id " + id, () -> lookUp(id).isPresent());
+    awaitFrames();
+  }
+
   void focus(String id) throws Exception {
+    awaitInScene(id);
     onFx(
         () -> {
           find(id).requestFocus();

@@ -240,7 +240,7 @@ class ReplicasWindowTest extends GuiTest {
             Set.of(N5), Set.of(NodeId.of(1), NodeId.of(2), NodeId.of(3), NodeId.of(4)), 0));
     enter("write-value", "blue");
     awaitText("hand-details", "Not yet on n5.");
-    awaitText("verdict-n5", "to apply");
+    awaitText("verdict-n5", "behind");
     assertThat(onFx(() -> textOf("checksum-n5"))).startsWith("not yet at index");
     shot("replicas-behind");
     choose("read-from", 5);

@@ -74,8 +74,7 @@ class StatusBandTest extends GuiTest {
     shots("failover");
     await(
         "what is still wrong",
-        () ->
-            largeSentence().matches("Clients are served.* n. is down, 1 more failure tolerated."));
+        () -> largeSentence().matches("Clients are served.* n. is down, 1 more node may fail."));
     assertThat(state().alarms().find("requests-failing/cluster")).isEmpty();
     shots("after-failover");
   }

@@ -72,7 +72,7 @@ class TallyTest extends GuiTest {
     press(KeyCode.SHORTCUT, KeyCode.EQUALS);
     asked(2, 3, 4, 5);
 
-    await("in figures", () -> isThere("tally-n5") && textOf("tally-n5").equals("2/5"));
+    await("in figures", () -> isThere("tally-n5") && textOf("tally-n5").equals("2 ▲"));
     awaitFrames();
     assertThat(onFx(() -> find("overview").lookupAll(".vote-tally"))).hasSize(4);
     assertThat(onFx(this::covered)).isEmpty();
@@ -83,7 +83,7 @@ class TallyTest extends GuiTest {
     shot("tally-en-light-1000x700");
     language(Language.CHINESE);
     theme(Theme.DARK);
-    await("still figures", () -> textOf("tally-n3").equals("2/5"));
+    await("still figures", () -> textOf("tally-n3").matches("2 [票▲]"));
     shot("tally-zh-dark-1000x700");
   }
 

@@ -235,7 +235,7 @@ class HistoryFileTest {
     Files.writeString(file, "{\"lifeboatHistory\":1}\n" + line + line);
 
     assertThatThrownBy(() -> HistoryReader.read(file))
-        .hasMessage("run.jsonl:3:1: fact 7 follows fact 7");
+        .hasMessage("run.jsonl:3:1: event 7 follows event 7");
   }
 
   @Test
@@ -323,7 +323,7 @@ class HistoryFileTest {
     History history = HistoryReader.readUpToDamage(file);
 
     assertThat(history.facts()).containsExactly(killed(1));
-    assertThat(history.damage().orElseThrow().message()).contains("longer than any fact");
+    assertThat(history.damage().orElseThrow().message()).contains("longer than any event");
   }
 
   private static long count(History history, Class<? extends Fact> kind) {

@@ -312,9 +312,7 @@ final class PreviewFormatter {
 
   private static Text describeRevert(InjectedFault fault) {
     return Text.of(
-        CommandMsg.PREVIEW_REVERT_OF,
-        fault.id(),
-        FaultKindNames.noun(fault.kind(), fault.targets()));
+        CommandMsg.PREVIEW_REVERT_OF, FaultKindNames.noun(fault.kind(), fault.targets()));
   }
 
   private static Text describeOverload(NemesisCommand.Overload load) {

@@ -4,6 +4,7 @@ import io.lifeboat.console.application.text.Language;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param decks the selected panel of each tab group, by the group's name; the window ignores
  *     unknown names
  * @param tourSeen whether the tour was finished or skipped
+ * @param details whether the window shows what only an expert reads
+ * @param openedPages the ids of the pages that stay in the rail because the user has opened them
  */
 public record Preferences(
     Language language,
@@ -25,7 +28,9 @@ public record Preferences(
     @Nullable WindowBounds window,
     Map<String, List<Double>> dividers,
     Map<String, String> decks,
-    boolean tourSeen) {
+    boolean tourSeen,
+    boolean details,
+    Set<String> openedPages) {
 
   public static final double LEAST_TEXT_SCALE = 0.75;
   public static final double MAX_TEXT_SCALE = 2.5;
@@ -38,25 +43,64 @@ public record Preferences(
     dividers.forEach((pane, positions) -> copy.put(pane, List.copyOf(positions)));
     dividers = Map.copyOf(copy);
     decks = Map.copyOf(decks);
+    openedPages = Set.copyOf(openedPages);
   }
 
   /** The defaults for a user with this locale. */
   public static Preferences defaults(Locale user) {
     return new Preferences(
-        Language.forLocale(user), ThemeChoice.SYSTEM, 1, false, null, Map.of(), Map.of(), false);
+        Language.forLocale(user),
+        ThemeChoice.SYSTEM,
+        1,
+        false,
+        null,
+        Map.of(),
+        Map.of(),
+        false,
+        false,
+        Set.of());
   }
 
   public Preferences withTourSeen(boolean next) {
-    return new Preferences(language, theme, textScale, reduceMotion, window, dividers, decks, next);
+    return new Preferences(
+        language,
+        theme,
+        textScale,
+        reduceMotion,
+        window,
+        dividers,
+        decks,
+        next,
+        details,
+        openedPages);
   }
 
   public Preferences withLanguage(Language next) {
-    return new Preferences(next, theme, textScale, reduceMotion, window, dividers, decks, tourSeen);
+    return new Preferences(
+        next,
+        theme,
+        textScale,
+        reduceMotion,
+        window,
+        dividers,
+        decks,
+        tourSeen,
+        details,
+        openedPages);
   }
 
   public Preferences withTheme(ThemeChoice next) {
     return new Preferences(
-        language, next, textScale, reduceMotion, window, dividers, decks, tourSeen);
+        language,
+        next,
+        textScale,
+        reduceMotion,
+        window,
+        dividers,
+        decks,
+        tourSeen,
+        details,
+        openedPages);
   }
 
   /** Applies the choices for one run. Null keeps the saved choice. */
@@ -69,23 +113,66 @@ public record Preferences(
   public Preferences withTextScale(double next) {
     double allowed = Math.clamp(next, LEAST_TEXT_SCALE, MAX_TEXT_SCALE);
     return new Preferences(
-        language, theme, allowed, reduceMotion, window, dividers, decks, tourSeen);
+        language,
+        theme,
+        allowed,
+        reduceMotion,
+        window,
+        dividers,
+        decks,
+        tourSeen,
+        details,
+        openedPages);
   }
 
   public Preferences withReduceMotion(boolean next) {
-    return new Preferences(language, theme, textScale, next, window, dividers, decks, tourSeen);
+    return new Preferences(
+        language, theme, textScale, next, window, dividers, decks, tourSeen, details, openedPages);
+  }
+
+  public Preferences withView(boolean nextDetails, Set<String> nextPages) {
+    return new Preferences(
+        language,
+        theme,
+        textScale,
+        reduceMotion,
+        window,
+        dividers,
+        decks,
+        tourSeen,
+        nextDetails,
+        nextPages);
   }
 
   public Preferences withWindow(@Nullable WindowBounds next) {
     return new Preferences(
-        language, theme, textScale, reduceMotion, next, dividers, decks, tourSeen);
+        language,
+        theme,
+        textScale,
+        reduceMotion,
+        next,
+        dividers,
+        decks,
+        tourSeen,
+        details,
+        openedPages);
   }
 
   /** Changes the positions of the dividers in one pane. */
   public Preferences withDividers(String pane, List<Double> positions) {
     Map<String, List<Double>> next = new TreeMap<>(dividers);
     next.put(pane, positions);
-    return new Preferences(language, theme, textScale, reduceMotion, window, next, decks, tourSeen);
+    return new Preferences(
+        language,
+        theme,
+        textScale,
+        reduceMotion,
+        window,
+        next,
+        decks,
+        tourSeen,
+        details,
+        openedPages);
   }
 
   /** Changes the selected panel of one tab group. */
@@ -93,6 +180,15 @@ public record Preferences(
     Map<String, String> next = new TreeMap<>(decks);
     next.put(deck, content);
     return new Preferences(
-        language, theme, textScale, reduceMotion, window, dividers, next, tourSeen);
+        language,
+        theme,
+        textScale,
+        reduceMotion,
+        window,
+        dividers,
+        next,
+        tourSeen,
+        details,
+        openedPages);
   }
 }

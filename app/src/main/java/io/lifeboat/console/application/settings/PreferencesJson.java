@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads and writes the settings as JSON. Missing settings have their default values. */
@@ -44,6 +46,12 @@ final class PreferencesJson {
   private static final Property<Shape.Obj> DIVIDERS = object("dividers");
   private static final Property<Shape.Obj> DECKS = object("decks");
   private static final Property<Shape.Flag> TOUR_SEEN = Property.flag("tourSeen");
+  private static final Property<Shape.Flag> DETAILS = Property.flag("details");
+  private static final Property<Shape.Obj> PAGES = object("openedPages");
+
+  /** Up to 1.1.0, the rail always listed these pages, and the window showed all details. */
+  private static final Set<String> FORMER_PAGES = Set.of("class", "recordings", "comparison");
+
   private static final Shape.Obj SETTINGS =
       Shape.Obj.of(
           FileError.THE_SETTINGS.of(),
@@ -54,7 +62,9 @@ final class PreferencesJson {
           WINDOW,
           DIVIDERS,
           DECKS,
-          TOUR_SEEN);
+          TOUR_SEEN,
+          DETAILS,
+          PAGES);
 
   private PreferencesJson() {}
 
@@ -77,6 +87,10 @@ final class PreferencesJson {
     json.put(DIVIDERS.name(), new TreeMap<>(p.dividers()));
     json.put(DECKS.name(), new TreeMap<>(p.decks()));
     json.put(TOUR_SEEN.name(), p.tourSeen());
+    json.put(DETAILS.name(), p.details());
+    Map<String, Boolean> pages = new TreeMap<>();
+    p.openedPages().forEach(page -> pages.put(page, true));
+    json.put(PAGES.name(), pages);
     return JsonMappers.INDENTED.writeValueAsString(json) + "\n";
   }
 
@@ -88,6 +102,8 @@ final class PreferencesJson {
   }
 
   private static Preferences read(ObjectReader it, Preferences standard) {
+    // Every version has saved the dividers.
+    boolean isFormer = it.has(DIVIDERS) && !it.has(DETAILS);
     return new Preferences(
         it.has(LANGUAGE) ? Language.ofTag(it.word(LANGUAGE)).orElseThrow() : standard.language(),
         it.has(THEME) ? it.word(THEME) : standard.theme(),
@@ -96,7 +112,15 @@ final class PreferencesJson {
         it.has(WINDOW) ? readWindow(it.object(WINDOW)) : standard.window(),
         open(it, DIVIDERS).map(PreferencesJson::readDividers).orElse(standard.dividers()),
         open(it, DECKS).map(PreferencesJson::readSelectedTabs).orElse(standard.decks()),
-        it.has(TOUR_SEEN) ? it.yesOrNo(TOUR_SEEN) : standard.tourSeen());
+        it.has(TOUR_SEEN) ? it.yesOrNo(TOUR_SEEN) : standard.tourSeen(),
+        it.has(DETAILS) ? it.yesOrNo(DETAILS) : isFormer,
+        open(it, PAGES).map(PreferencesJson::readPages).orElse(isFormer ? FORMER_PAGES : Set.of()));
+  }
+
+  private static Set<String> readPages(ObjectReader pages) {
+    return pages.shape().names().stream()
+        .filter(page -> pages.yesOrNo(Property.flag(page)))
+        .collect(Collectors.toSet());
   }
 
   private static String name(ThemeChoice theme) {

@@ -2,9 +2,16 @@ package io.lifeboat.console.cli.common;
 
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.terminal.TypedStep;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
@@ -18,6 +25,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Reports a user error in one line. */
 public final class UserErrorPrinter {
   static final String PROGRAM = "lifeboat";
+
+  private static final Map<String, String> SYNONYMS =
+      Map.of("set", "put", "write", "put", "read", "get", "repair", "do rebuild");
 
   private UserErrorPrinter() {}
 
@@ -72,10 +82,20 @@ public final class UserErrorPrinter {
     String first = e.getUnmatched().stream().findFirst().orElse("");
     Set<String> below = command.parent() == null ? commands : command.subcommands().keySet();
     Set<String> known = first.startsWith("-") ? command.optionsMap().keySet() : below;
-    return KeywordMatcher.nearest(first, known)
+    return (command.parent() == null ? commandFor(e.getUnmatched()) : Optional.<String>empty())
+        .or(() -> KeywordMatcher.nearest(first, known))
         .filter(near -> !near.equals(first))
         .map(near -> messages.get(CliMsg.MISTAKE_UNKNOWN_NEAR, all, near))
         .orElseGet(() -> messages.get(CliMsg.MISTAKE_UNKNOWN, all));
+  }
+
+  /** The command line that does what these words would do in another tool, or after "do". */
+  private static Optional<String> commandFor(List<String> words) {
+    String first = words.isEmpty() ? "" : words.getFirst().toLowerCase(Locale.ROOT);
+    return Optional.ofNullable(SYNONYMS.get(first))
+        .or(() -> KeywordMatcher.find(first, TypedStep.names()).map(step -> "do " + step))
+        .map(start -> Stream.concat(Stream.of(PROGRAM, start), words.stream().skip(1)))
+        .map(line -> PlainLine.abbreviate(line.collect(Collectors.joining(" "))));
   }
 
   private static String toSentence(String text, Messages messages) {

@@ -36,6 +36,7 @@ public final class Dock {
   public static final String ALARMS = "alarms";
 
   private static final String CLIENTS = "clients";
+  private static final String SAFETY = "safety";
 
   private final ViewContext context;
   private final Panels panels;
@@ -50,9 +51,14 @@ public final class Dock {
    * Registers the tabs.
    *
    * @param openFaultForm opens the form of faults with these contents
+   * @param isTrainee whether the user has to diagnose faults, which always takes the links
    */
   public Dock(
-      ViewContext context, Panels panels, AlarmOperator alarms, Consumer<FaultForm> openFaultForm) {
+      ViewContext context,
+      Panels panels,
+      AlarmOperator alarms,
+      Consumer<FaultForm> openFaultForm,
+      boolean isTrainee) {
     this.context = context;
     this.panels = panels;
     Display display = context.display();
@@ -80,18 +86,24 @@ public final class Dock {
                 alarmList,
                 (_, now) -> alarmList.get().show(display.latest(), now)),
             Panel.of(
-                    "safety",
-                    SafetyPanelMsg.PANEL,
-                    () -> new SafetyPanel(context),
-                    SafetyPanel::show)
+                    SAFETY, SafetyPanelMsg.PANEL, () -> new SafetyPanel(context), SafetyPanel::show)
                 .withHelp(GlossaryMsg.ABOUT_SAFETY),
             Panel.of(WindowLayout.LINKS, UiMsg.PANEL_LINKS, links, LinksPane::show)
                 .withHelp(GlossaryMsg.ABOUT_LINKS))
         .forEach(panel -> panels.add(tabs, panel));
     tabs.setBadge(ALARMS, "");
+    Set<String> details = isTrainee ? Set.of(SAFETY) : Set.of(SAFETY, WindowLayout.LINKS);
+    display.showsDetails().subscribe(all -> setUnlisted(all ? Set.of() : details));
     panels.addPlace("trends", CLIENTS, () -> {}); // its name in 1.0.0
     panels.addPlace("failovers", EVENTS, () -> events.showTopic(EventTopic.FAILOVERS));
     panels.addPlace("decisions", EVENTS, () -> events.showTopic(EventTopic.DECISIONS));
+  }
+
+  private void setUnlisted(Set<String> ids) {
+    tabs.setUnlisted(ids);
+    if (ids.contains(tabs.selected())) {
+      tabs.select(CLIENTS);
+    }
   }
 
   public TabGroup tabs() {

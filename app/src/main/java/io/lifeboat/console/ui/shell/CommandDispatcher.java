@@ -176,6 +176,7 @@ final class CommandDispatcher {
       case NORMAL_SIZE -> context.appearance().resetTextSize();
       case THEME -> context.appearance().switchTheme();
       case LANGUAGE -> context.i18n().switchLanguage();
+      case DETAILS -> context.display().chooseDetails(!context.display().showsDetails().get());
       case REDUCE_MOTION -> toggle(context.display().reduceMotionProperty());
       case ABSOLUTE_TIME -> toggle(context.display().absoluteTimeProperty());
       case RECORDINGS -> openRecordings();

@@ -80,7 +80,8 @@ final class ConsolePanels {
             : new DrillUiCoordinator(context, role, controller, registry, side.tabs());
     pages = Pages.of(context, setup, services, cluster, handlers.processes, drills);
     pages.forEach(this::register);
-    dock = new Dock(context, registry, handlers.alarms, side::openFaultForm);
+    centre.selectedProperty().subscribe((_, page) -> keepInRail(page));
+    dock = new Dock(context, registry, handlers.alarms, side::openFaultForm, role.isTrainee());
     // The matrix explains the ring, so it opens below it.
     registry.addPlace(WindowLayout.LINKS, WindowLayout.LINKS, () -> centre.select(ClusterPage.ID));
     ring.setOnOpenFaultForm(side::openFaultForm);
@@ -101,6 +102,14 @@ final class ConsolePanels {
               registry.registerDeck(page.id(), tabs.tabs());
               tabs.places().forEach((name, open) -> registry.addPlace(name, page.id(), open));
             });
+  }
+
+  /** A page that the cluster's set-up has put in the rail leaves it with that cluster. */
+  private void keepInRail(String id) {
+    ConsoleState state = context.display().latest();
+    if (pages.stream().anyMatch(page -> page.id().equals(id) && !page.isInUse(state))) {
+      context.display().openedPages().add(id);
+    }
   }
 
   /** For operations common to all panels. */
@@ -144,7 +153,10 @@ final class ConsolePanels {
 
   /** The pages that belong in the rail. */
   List<Page> pagesInUse(ConsoleState state) {
-    return pages.stream().filter(page -> page.isInUse(state)).toList();
+    Set<String> opened = context.display().openedPages();
+    return pages.stream()
+        .filter(page -> page.isInUse(state) || opened.contains(page.id()))
+        .toList();
   }
 
   /** The palette entries that lead into a page or a filter. */

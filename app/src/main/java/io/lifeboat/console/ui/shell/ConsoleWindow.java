@@ -112,7 +112,7 @@ public final class ConsoleWindow implements Navigator {
     actions.setOnDataLoss(this::askBeforeDataLoss);
     context = new ViewContext(display, actions, i18n, appearance, this);
     policies = Optional.ofNullable(services.workbench()).map(WindowServices.Workbench::policies);
-    footer = new FooterView(i18n);
+    footer = new FooterView(i18n, display);
     VBox foot = new VBox();
     replay =
         new ReplayCoordinator(
@@ -145,7 +145,7 @@ public final class ConsoleWindow implements Navigator {
                 processesOffer(),
                 () -> run(ShellCommand.REPLAY_SLOWLY),
                 this::canReplay));
-    rail = new NavigationRail(panels.centre(), RoleMarks.clusterSection(role), i18n, this::run);
+    rail = new NavigationRail(panels.centre(), i18n, this::run);
     rail.show(panels.pagesInUse(display.shown()));
     body =
         new WindowBody(
@@ -153,7 +153,7 @@ public final class ConsoleWindow implements Navigator {
             panels.registry(),
             display,
             appearance);
-    RoleMarks.apply(role, status, body, i18n);
+    RoleMarks.apply(role, status, rail, body, i18n);
     presentation = new Presentation(context, root, body, cluster.recentFacts(), this::showMessage);
     overlays =
         new Overlays(

@@ -5,6 +5,7 @@ import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.OnCallMsg;
+import io.lifeboat.console.application.training.drill.file.Difficulty;
 import io.lifeboat.console.application.training.drill.play.DrillClock;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
@@ -41,6 +42,7 @@ final class DrillUiCoordinator {
 
   private final DrillController drills;
   private final Panels panels;
+  private final Display display;
   private final I18n i18n;
   private final WindowRole role;
   private final Lazy<DrillPane> pane;
@@ -49,6 +51,7 @@ final class DrillUiCoordinator {
   private @Nullable Runnable focusDiagnosis;
   private boolean shown;
   private boolean debriefed;
+  private boolean hasShownDetails;
 
   /** Adds the tab of a trainee or an instructor to the side. */
   DrillUiCoordinator(
@@ -57,6 +60,7 @@ final class DrillUiCoordinator {
     this.panels = panels;
     this.role = role;
     i18n = context.i18n();
+    display = context.display();
     // The controller outlives the window, so an old panel must not receive the next drill's
     // updates.
     drills.setOnChange(() -> {});
@@ -85,10 +89,7 @@ final class DrillUiCoordinator {
 
   Page page() {
     Panel panel = Panel.of(PAGE, DrillMsg.PANEL, pane, (view, _) -> view.show());
-    return new Page(
-        panel.withHelp(GlossaryMsg.ABOUT_DRILLS),
-        Page.Section.TRAIN,
-        MaterialDesignS.SCHOOL_OUTLINE);
+    return new Page(panel.withHelp(GlossaryMsg.ABOUT_DRILLS), MaterialDesignS.SCHOOL_OUTLINE);
   }
 
   /** A trainee's frame, which belongs above every page. */
@@ -128,6 +129,15 @@ final class DrillUiCoordinator {
     frame =
         new DrillFrame(
             drills, i18n, open, () -> hidesCluster() || panels.isOnScreen(SideTabs.DRILL), !isLed);
+  }
+
+  /** The level decides, not the fault, so that the details give no answer away. */
+  private void showDetailsIfNeeded() {
+    DrillStatus status = hasShownDetails ? null : drills.status();
+    if (status != null && status.grade() != Difficulty.BASIC) {
+      hasShownDetails = true;
+      display.showDetailsForDrill();
+    }
   }
 
   /** Whether the window must show nothing of the cluster. */
@@ -225,6 +235,7 @@ final class DrillUiCoordinator {
       return;
     }
     frame.show();
+    showDetailsIfNeeded();
     if (drills.debrief() != null && !debriefed) {
       debriefed = true;
       open(DrillPane.Page.DEBRIEF);

@@ -44,9 +44,9 @@ final class Pages {
             Optional.of(cluster.asPage()),
             Optional.of(DataPage.page(context, setup.http())),
             Optional.of(DegradationPage.page(context, policies, files)),
+            Optional.ofNullable(drills).map(DrillUiCoordinator::page),
             Optional.of(SecurityPage.page(context)),
             Optional.of(HostsPage.page(context, processes)),
-            Optional.ofNullable(drills).map(DrillUiCoordinator::page),
             Optional.ofNullable(setup.role().otherClusters())
                 .map(it -> IncidentsPage.page(i18n, it.play(), it.demonstrate())),
             Optional.ofNullable(setup.classroom()).map(it -> ClassPage.page(i18n, it, files)),

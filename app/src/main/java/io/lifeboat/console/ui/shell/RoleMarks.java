@@ -5,6 +5,7 @@ import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.shell.frame.NavigationRail;
 import io.lifeboat.console.ui.shell.replay.NotLiveBanner;
 import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
 import io.lifeboat.console.ui.shell.status.StatusBand;
@@ -27,15 +28,8 @@ final class RoleMarks {
     };
   }
 
-  /** The rail's heading for the pages of the cluster. */
-  static FrameMsg clusterSection(WindowRole role) {
-    if (role instanceof WindowRole.Viewer(_, RecordingOrigin origin)) {
-      return origin.trainee() ? FrameMsg.SECTION_TRAINEE : FrameMsg.SECTION_RECORDED;
-    }
-    return FrameMsg.SECTION_LIVE;
-  }
-
-  static void apply(WindowRole role, StatusBand band, WindowBody body, I18n i18n) {
+  static void apply(
+      WindowRole role, StatusBand band, NavigationRail rail, WindowBody body, I18n i18n) {
     switch (role) {
       case WindowRole.Operator _, WindowRole.Trainee _ -> {}
       case WindowRole.TeamMember _ ->
@@ -45,6 +39,7 @@ final class RoleMarks {
           band.showRoleBadge("instructor-mark", InstructorMsg.MARK, MaterialDesignE.EYE_OUTLINE);
       case WindowRole.Viewer(_, RecordingOrigin origin) -> {
         body.markNotLive(new NotLiveBanner(origin, i18n));
+        rail.showHeading(origin.trainee() ? FrameMsg.SECTION_TRAINEE : FrameMsg.SECTION_RECORDED);
         band.hideFreeze();
       }
     }

@@ -130,7 +130,7 @@ class FileCheckTest {
 
     assertThat(check(FileKind.DRILL, drill))
         .zipSatisfy(
-            List.of("cannot end this fault", "every malfunction", "every malfunction"),
+            List.of("cannot end this fault", "every fault", "every fault"),
             (line, text) -> assertThat(line).contains("warning", text));
   }
 

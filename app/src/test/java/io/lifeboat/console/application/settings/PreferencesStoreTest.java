@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ class PreferencesStoreTest {
             .withReduceMotion(true)
             .withWindow(new WindowBounds(-8, 10.5, 1440, 900, true))
             .withDividers("main", List.of(0.25, 0.75))
+            .withView(true, Set.of("recordings"))
             .withSelectedTab("centre", "logs");
     store.save(Preferences.defaults(Locale.ENGLISH));
     store.save(chosen);
@@ -51,6 +53,14 @@ class PreferencesStoreTest {
     try (var files = Files.list(file.getParent())) {
       assertThat(files).containsExactly(file);
     }
+  }
+
+  @Test
+  void keepsViewOfEarlierVersions() throws IOException {
+    write("{\"theme\": \"dark\", \"dividers\": {}, \"decks\": {}, \"tourSeen\": true}");
+    Preferences loaded = store.load(Locale.ENGLISH).preferences();
+    assertThat(loaded.details()).isTrue();
+    assertThat(loaded.openedPages()).containsExactlyInAnyOrder("class", "recordings", "comparison");
   }
 
   @Test
@@ -70,7 +80,7 @@ class PreferencesStoreTest {
           {"textScale": "big"}    | line 1, column 15: "textScale" must be a number from 0.75 to 2.5, found "big".
           {"a": 1e9999999999}     | line 1, column 7: not JSON: 1e9999999999 is not a number in JSON.
           {"reduceMotion": 1}     | line 1, column 18: "reduceMotion" must be true or false, found 1.
-          {"color": "red"}        | line 1, column 2: unknown field "color" in the settings; expected one of "language", "theme", "textScale", "reduceMotion", "window", "dividers", "decks" or "tourSeen".
+          {"color": "red"}        | line 1, column 2: unknown field "color" in the settings; expected one of "language", "theme", "textScale", "reduceMotion", "window", "dividers", "decks", "tourSeen", "details" or "openedPages".
           {"window": {"x": 1}}    | line 1, column 12: missing field "y"; expected "y": a number from -100000 to 100000.
           {"dividers": {"a": 1}}  | line 1, column 20: "a" must be a list of numbers, found 1.
           {"dividers": {"a":[2]}} | line 1, column 20: "a" must be a number from 0 to 1, found 2.

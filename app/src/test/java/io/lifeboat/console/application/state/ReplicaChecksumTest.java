@@ -50,7 +50,7 @@ class ReplicaChecksumTest {
         .digest(2, 222, "bbbb00");
     assertThat(shown()).containsOnly("= aaaa");
     facts.pause(800).levels(2, 1, 1, 222);
-    assertThat(shown()).containsExactly("= bbbb", "= bbbb", "212 to apply");
+    assertThat(shown()).containsExactly("= bbbb", "= bbbb", "212 entries behind");
     facts.digest(3, 222, "bbbb00");
     assertThat(shown()).containsOnly("= bbbb");
   }

@@ -68,7 +68,8 @@ class RehearseCommandTest extends ConsoleCommandTest {
     assertThat(rehearse(DRILL.replace("faulty", "stopped")))
         .as("%s", out)
         .isEqualTo(ExitCode.BROKEN);
-    assertThat(out.toString()).contains("step 1 (start) found no such node", "so does the cure");
+    assertThat(out.toString())
+        .contains("step 1 (start) found no such node", "so does the solution");
   }
 
   @Test

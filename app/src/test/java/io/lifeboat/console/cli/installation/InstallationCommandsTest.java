@@ -160,7 +160,7 @@ class InstallationCommandsTest {
 
   @Test
   void helpHidesManualCommand() {
-    command(options -> 0).execute(List.of("--lang", "en", "--help"));
+    command(options -> 0).execute(List.of("--lang", "en", "help", "--all"));
 
     assertThat(out.toString()).contains("doctor", "smoke").doesNotContain("manual");
   }

@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.KeysByName;
@@ -35,6 +36,20 @@ import org.jspecify.annotations.Nullable;
 public record CommandText(Text name, Text request) {
   private static final KeysByName<MessageAction> MESSAGE_ACTIONS =
       KeysByName.of(MessageAction.class, CommandMsg.class, "action-message-*");
+
+  /** Like {@link #of(Command)}, but names a reverted fault instead of giving its id. */
+  public static CommandText of(Command command, ConsoleState state) {
+    if (!(command instanceof NemesisCommand.RevertFault(String id))) {
+      return of(command);
+    }
+    return state
+        .timeline()
+        .fault(id)
+        .map(fault -> FaultKindNames.noun(fault.kind(), fault.targets()))
+        .map(fault -> Text.of(CommandMsg.DO_REVERT_NAMED, fault))
+        .map(request -> new CommandText(request.capitalised(), request))
+        .orElseGet(() -> of(command));
+  }
 
   /** Lists only the commands whose texts depend on their values, or need them formatted. */
   public static CommandText of(Command command) {

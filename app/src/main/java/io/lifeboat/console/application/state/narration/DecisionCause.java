@@ -78,21 +78,20 @@ public final class DecisionCause {
         .toList();
   }
 
-  /** "queue 231", "no leader is known" or "several inputs", for a line with little room. */
+  /** "231 requests wait" or "no leader is known", for a line with little room. */
   public static List<Text> describeInputs(DecisionBasis basis) {
     if (basis.inputs().isEmpty()) {
       return List.of(Text.of(DegradationMsg.SEVERAL_INPUTS));
     }
-    return basis.inputs().stream()
-        .map(
-            input ->
-                isCondition(input)
-                    ? describeValue(input, basis.after())
-                    : Text.of(
-                        DegradationMsg.INPUT_IS,
-                        INPUTS.text(input),
-                        describeValue(input, basis.after())))
-        .toList();
+    return basis.inputs().stream().map(input -> describeInput(input, basis.after())).toList();
+  }
+
+  private static Text describeInput(HealthInput input, Health health) {
+    if (input == HealthInput.QUEUE_DEPTH) {
+      return Text.of(DegradationMsg.REQUESTS_WAITING, health.queueDepth());
+    }
+    Text value = describeValue(input, health);
+    return isCondition(input) ? value : Text.of(DegradationMsg.INPUT_IS, INPUTS.text(input), value);
   }
 
   /** Whether its value is a clause by itself. */

@@ -41,7 +41,7 @@ final class FaultEvents {
 
   // Commands
 
-  static @Nullable EventText requested(Fact.CommandRequested f) {
+  static @Nullable EventText requested(NarrationContext context, Fact.CommandRequested f) {
     if (f.command() instanceof LogbookCommand entry) {
       return LogbookEvents.describe(entry, f.name());
     }
@@ -51,7 +51,10 @@ final class FaultEvents {
     return commandEvent(
         Severity.NORMAL,
         LogbookEvents.withName(
-            f.name(), Text.of(FactsMsg.COMMAND_REQUESTED, CommandText.of(f.command()).request())),
+            f.name(),
+            Text.of(
+                FactsMsg.COMMAND_REQUESTED,
+                CommandText.of(f.command(), context.before()).request())),
         Text.of(FactsMsg.COMMAND_REQUESTED_WHY));
   }
 
@@ -60,7 +63,7 @@ final class FaultEvents {
     if (!LoggedCommand.isWorthShowing(asked, outcome)) {
       return null;
     }
-    Text what = asked == null ? Text.of(CommandMsg.DO_UNKNOWN) : CommandText.of(asked).request();
+    Text what = request(asked, context.after());
     EventText event =
         switch (RequestOutcomes.explain(asked, outcome, context.after())) {
           case Outcome.Ok ok ->
@@ -91,14 +94,17 @@ final class FaultEvents {
   }
 
   /** The result of a read is its value. */
+  private static Text request(@Nullable Command asked, ConsoleState state) {
+    return asked == null ? Text.of(CommandMsg.DO_UNKNOWN) : CommandText.of(asked, state).request();
+  }
+
   private static Text describeResult(@Nullable Command asked, Outcome.Ok ok, ConsoleState state) {
     ReadAnswer answer =
         asked instanceof OperatorCommand.ClientRead || asked instanceof OperatorCommand.LocalRead
             ? ReadAnswer.of(ok)
             : null;
     if (asked == null || answer == null) {
-      Text what = asked == null ? Text.of(CommandMsg.DO_UNKNOWN) : CommandText.of(asked).request();
-      return Text.of(FactsMsg.COMMAND_OK, what);
+      return Text.of(FactsMsg.COMMAND_OK, request(asked, state));
     }
     String value = answer.value();
     Text result =

@@ -150,7 +150,7 @@ public final class Narrator {
       case Fact.BackupChecked f -> DetectionEvents.backupChecked(context, f);
       case Fact.QuorumRecovered f -> DetectionEvents.quorumRecovered(context, f);
       case Fact.BackupRestored f -> DetectionEvents.backupRestored(context, f);
-      case Fact.CommandRequested f -> FaultEvents.requested(f);
+      case Fact.CommandRequested f -> FaultEvents.requested(context, f);
       case Fact.CommandCompleted f -> FaultEvents.completed(context, f.id(), f.outcome());
       case Fact.FaultChanged f -> FaultEvents.faultChanged(context, f);
       case Fact.FaultsBlocked f -> FaultEvents.faultsLocked(context, f);

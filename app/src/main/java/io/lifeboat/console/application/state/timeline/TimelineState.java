@@ -102,6 +102,11 @@ public record TimelineState(
     return closed.endMicros(0) - closed.fromMicros();
   }
 
+  /** The active or ended fault with this id, if it is still kept. */
+  public Optional<FaultSpan> fault(String id) {
+    return faultsWithin(0, Long.MAX_VALUE).stream().filter(span -> span.id().equals(id)).findAny();
+  }
+
   /** The faults that overlap this range, ordered by start time. */
   public List<FaultSpan> faultsWithin(long fromMicros, long toMicros) {
     List<FaultSpan> found = new ArrayList<>();

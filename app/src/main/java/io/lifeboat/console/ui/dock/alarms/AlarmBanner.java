@@ -18,6 +18,7 @@ import io.lifeboat.console.ui.kit.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Fonts;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.SimpleStringProperty;
@@ -129,10 +130,13 @@ public final class AlarmBanner extends HBox {
     }
     boolean isLive = display.isLive();
     setTitleLong(false);
+    Predicate<Text> fits = text -> fitsAsTitle(text, LONG_SCALE);
     BannerLines lines =
         isLive
-            ? BannerLines.of(headline, model, text -> fitsAsTitle(text, LONG_SCALE))
-            : BannerLines.ofPast(headline, model);
+            ? BannerLines.of(headline, model, fits)
+            : display.frozenProperty().get()
+                ? BannerLines.ofPast(headline, model)
+                : BannerLines.ofReplay(headline, model, fits);
     setTitleLong(!fitsAsTitle(lines.large(), 1));
     title.setText(i18n.text(lines.large()));
     Text small = lines.small();

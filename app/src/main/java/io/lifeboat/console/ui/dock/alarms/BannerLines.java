@@ -50,6 +50,14 @@ record BannerLines(Text large, @Nullable Text small, boolean isNews) {
         .orElseGet(() -> new BannerLines(alarm, headline.sentence(), false));
   }
 
+  /** The user watches the replay, so its sentence comes first. */
+  static BannerLines ofReplay(Headline headline, AlarmBannerModel model, Predicate<Text> fits) {
+    return new BannerLines(
+        fits.test(headline.sentence()) ? headline.sentence() : headline.situation(),
+        Text.of(AlarmBoardMsg.BANNER_DURING_REPLAY, model.title()),
+        false);
+  }
+
   /** The headline is of another moment than the alarm, so they are kept apart. */
   static BannerLines ofPast(Headline headline, AlarmBannerModel model) {
     return new BannerLines(

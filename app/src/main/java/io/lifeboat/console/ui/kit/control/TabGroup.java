@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.kit.control;
 
+import java.util.Set;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.ContentDisplay;
@@ -16,6 +17,7 @@ public final class TabGroup extends Deck {
   private final FlowPane tabs = new FlowPane(2, 2);
 
   private final HBox header = Boxes.row("deck-header", tabs);
+  private Set<String> unlisted = Set.of();
 
   /**
    * Creates an empty tab group.
@@ -31,8 +33,26 @@ public final class TabGroup extends Deck {
     // With the default of 400 pixels, the header reserves a second row that it does not use.
     tabs.setPrefWrapLength(1_000);
     setTop(header);
-    entries()
-        .subscribe(() -> tabs.getChildren().setAll(entries().stream().map(this::tab).toList()));
+    entries().subscribe(this::showTabs);
+    selectedProperty().subscribe(this::hideUnlistedTabs);
+  }
+
+  /** Leaves out the tabs with these ids, except while one of them is selected. */
+  public void setUnlisted(Set<String> ids) {
+    unlisted = ids;
+    hideUnlistedTabs();
+  }
+
+  private void showTabs() {
+    tabs.getChildren().setAll(entries().stream().map(this::tab).toList());
+    hideUnlistedTabs();
+  }
+
+  private void hideUnlistedTabs() {
+    for (Node tab : tabs.getChildren()) {
+      String id = (String) tab.getUserData();
+      Labels.setShown(tab, !unlisted.contains(id) || id.equals(selected()));
+    }
   }
 
   /** Adds a control at the end of the row of tabs. */
@@ -49,6 +69,7 @@ public final class TabGroup extends Deck {
 
   private ToggleButton tab(Entry entry) {
     ToggleButton button = button(entry);
+    button.setUserData(entry.id());
     button.getStyleClass().add("deck-button");
     button.setMinWidth(USE_PREF_SIZE);
     button.setContentDisplay(ContentDisplay.RIGHT);

@@ -41,14 +41,18 @@ public final class VoteTally {
         round.votesNeeded());
   }
 
-  /** "2/3", where there is no room for more. */
-  public static Text figures(VoteRound round) {
-    return hasSurplus(round)
-        ? Text.of(LogMsg.TALLY_FIGURES_SURPLUS, round.granted().size())
-        : Text.of(LogMsg.TALLY_FIGURES, round.granted().size(), round.votesNeeded());
+  /** "2 votes", where there is no room for more. */
+  public static Text count(VoteRound round) {
+    return Text.of(
+        isPreVote(round) ? LogMsg.TALLY_PRE_COUNT : LogMsg.TALLY_COUNT, round.granted().size());
   }
 
-  /** Whether it has more votes than it needs. "5/3" would look like an error. */
+  /** The count with the sign from the ring's legend, where there is no room for a word. */
+  public static Text sign(VoteRound round) {
+    return Text.of(LogMsg.TALLY_SIGN, round.granted().size(), isPreVote(round) ? "△" : "▲");
+  }
+
+  /** Whether it has more votes than it needs. "has 5, needs 3" would look like an error. */
   private static boolean hasSurplus(VoteRound round) {
     return round.granted().size() > round.votesNeeded();
   }

@@ -2,16 +2,22 @@ package io.lifeboat.console.ui.kit.display;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.state.ConsoleState;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Consumer;
+import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.LongProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleLongProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +30,10 @@ public final class Display {
   private final BooleanProperty frozen = new SimpleBooleanProperty(this, "frozen");
   private final BooleanProperty presenting = new SimpleBooleanProperty(this, "presenting");
   private final BooleanProperty reduceMotion = new SimpleBooleanProperty(this, "reduceMotion");
+  private final BooleanProperty details = new SimpleBooleanProperty(this, "details");
+  private final BooleanProperty detailsForDrill = new SimpleBooleanProperty(this, "drillDetails");
+  private final BooleanBinding showsDetails = details.or(detailsForDrill).or(presenting);
+  private final ObservableSet<String> openedPages = FXCollections.observableSet(new HashSet<>());
   private final BooleanProperty absoluteTime =
       new SimpleBooleanProperty(this, "absoluteTime", true);
   private final LongProperty faultDurationMs = new SimpleLongProperty(this, "faultDurationMs", 0);
@@ -118,6 +128,38 @@ public final class Display {
 
   public BooleanProperty reduceMotionProperty() {
     return reduceMotion;
+  }
+
+  /** The user's choice of the switch Details, which is kept between runs. */
+  public ReadOnlyBooleanProperty detailsChoice() {
+    return details;
+  }
+
+  public void chooseDetails(boolean on) {
+    details.set(on);
+    detailsForDrill.set(false);
+  }
+
+  /** Shows the details until the user hides them, without changing the kept choice. */
+  public void showDetailsForDrill() {
+    detailsForDrill.set(true);
+  }
+
+  /** Whether to show what only an expert reads. On the stage, captions rely on it. */
+  public BooleanBinding showsDetails() {
+    return showsDetails;
+  }
+
+  /** The ids of the pages that the user has ever opened. */
+  public ObservableSet<String> openedPages() {
+    return openedPages;
+  }
+
+  /** Takes over the options that are kept between runs. */
+  public void apply(Preferences preferences) {
+    reduceMotion.set(preferences.reduceMotion());
+    details.set(preferences.details());
+    openedPages.addAll(preferences.openedPages());
   }
 
   public BooleanProperty absoluteTimeProperty() {

@@ -14,7 +14,6 @@ import org.kordamp.ikonli.Ikon;
 /** A panel that the rail leads to. */
 public final class Page {
   private final Panel panel;
-  private final Section section;
   private final Ikon icon;
   private final List<Shortcut> shortcuts = new ArrayList<>();
   private Predicate<ConsoleState> isInUse = _ -> true;
@@ -22,23 +21,20 @@ public final class Page {
   private @Nullable TabbedPage tabs;
   private boolean hasSideAndDock;
 
-  /** The groups of the rail. */
-  public enum Section {
-    LIVE,
-    TRAIN,
-    REVIEW
-  }
-
   /** An entry of the palette that opens the page and then runs an action in it. */
   public record Shortcut(MessageKey name, Runnable action) {}
 
-  public Page(Panel panel, Section section, Ikon icon) {
+  public Page(Panel panel, Ikon icon) {
     this.panel = panel;
-    this.section = section;
     this.icon = icon;
   }
 
-  /** Keeps the page out of the rail at other times. The palette still finds it. */
+  /** Keeps the page out of the rail until it has been opened. The palette still finds it. */
+  public Page onlyOnceOpened() {
+    return onlyWhile(_ -> false);
+  }
+
+  /** Like {@link #onlyOnceOpened}, but the rail also lists the page while this holds. */
   public Page onlyWhile(Predicate<ConsoleState> condition) {
     isInUse = condition;
     return this;
@@ -73,10 +69,6 @@ public final class Page {
 
   public Panel panel() {
     return panel;
-  }
-
-  public Section section() {
-    return section;
   }
 
   public Ikon icon() {

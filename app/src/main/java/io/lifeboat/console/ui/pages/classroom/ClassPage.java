@@ -59,10 +59,8 @@ public final class ClassPage extends StackPane {
                     files,
                     i18n),
             (view, _) -> view.show());
-    return new Page(
-        panel.withHelp(GlossaryMsg.ABOUT_CLASS),
-        Page.Section.TRAIN,
-        MaterialDesignA.ACCOUNT_GROUP_OUTLINE);
+    return new Page(panel.withHelp(GlossaryMsg.ABOUT_CLASS), MaterialDesignA.ACCOUNT_GROUP_OUTLINE)
+        .onlyOnceOpened();
   }
 
   /** Updates the page several times a second while it is visible. */

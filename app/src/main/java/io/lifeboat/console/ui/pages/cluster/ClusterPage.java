@@ -67,8 +67,7 @@ public final class ClusterPage extends BorderPane {
 
   public Page asPage() {
     Panel panel = Panel.of(ID, UiMsg.PANEL_CLUSTER, () -> this, ClusterPage::show);
-    return new Page(
-            panel.withHelp(GlossaryMsg.ABOUT_CLUSTER), Page.Section.LIVE, MaterialDesignL.LAN)
+    return new Page(panel.withHelp(GlossaryMsg.ABOUT_CLUSTER), MaterialDesignL.LAN)
         .withSideAndDock();
   }
 

@@ -36,6 +36,8 @@ final class ElectionLayer extends Group {
   private static final int REPORT_MS = 250;
   private static final int STEPS = 36;
   private static final long REMEMBERED_MICROS = 3_000_000;
+  private static final List<Function<VoteRound, Text>> TALLY_FORMS =
+      List.of(VoteTally::shortSummary, VoteTally::count, VoteTally::sign);
 
   private final I18n i18n;
   private Scene shown = Scene.NOTHING;
@@ -51,7 +53,7 @@ final class ElectionLayer extends Group {
   record Scene(List<Timer> timers, List<VoteRound> rounds) {
     static final Scene NOTHING = new Scene(List.of(), List.of());
 
-    static Scene of(ConsoleState state) {
+    static Scene of(ConsoleState state, boolean showsPreVotes) {
       // With a long timeout, two missed heartbeats are a silence long before it runs out.
       double silence =
           Math.min(SILENCE, (2.0 * state.heartbeatMs() + REPORT_MS) / state.electionTimeoutMs());
@@ -62,7 +64,11 @@ final class ElectionLayer extends Group {
             .map(t -> new Timer(node.node(), (int) Math.round(t.fraction() * STEPS), t.mayFire()))
             .ifPresent(timers::add);
       }
-      return new Scene(List.copyOf(timers), rounds(state));
+      return new Scene(
+          List.copyOf(timers),
+          rounds(state).stream()
+              .filter(each -> showsPreVotes || !VoteTally.isPreVote(each))
+              .toList());
     }
 
     /** The latest round of each node that asks, or asked a moment ago and still runs. */
@@ -100,8 +106,8 @@ final class ElectionLayer extends Group {
   }
 
   /** Draws this state; does nothing when nothing changed. */
-  void show(ConsoleState state) {
-    Scene next = Scene.of(state);
+  void show(ConsoleState state, boolean showsPreVotes) {
+    Scene next = Scene.of(state, showsPreVotes);
     if (!next.equals(shown)) {
       shown = next;
       draw();
@@ -169,14 +175,17 @@ final class ElectionLayer extends Group {
   }
 
   /**
-   * Uses words if all of them fit, otherwise figures. Figures without room are left out: the dots
-   * below the candidate's mark show the same votes.
+   * Uses the longest form in which all labels fit. In the shortest, those without room are left
+   * out: the dots below the candidate's mark show the same votes.
    */
   private void drawTallies(List<VoteRound> rounds) {
-    List<Label> words = addFittingLabels(rounds, VoteTally::shortSummary);
-    if (words.size() < rounds.size()) {
-      getChildren().removeAll(words);
-      addFittingLabels(rounds, VoteTally::figures);
+    List<Label> placed = List.of();
+    for (Function<VoteRound, Text> form : TALLY_FORMS) {
+      getChildren().removeAll(placed);
+      placed = addFittingLabels(rounds, form);
+      if (placed.size() == rounds.size()) {
+        return;
+      }
     }
   }
 

@@ -50,6 +50,7 @@ final class ParticleField {
 
   private final SplittableRandom random;
   private final List<Particle> particles = new ArrayList<>();
+  private boolean showsPreVotes = true;
   private long lastNumber;
   private @Nullable ConsoleState last;
 
@@ -97,7 +98,7 @@ final class ParticleField {
    */
   void update(ConsoleState state) {
     for (Responses.Response each : Responses.between(last == null ? state : last, state)) {
-      if (particles.size() < CAPACITY) {
+      if (accepts(each.kind())) {
         Particle mark =
             new Particle(
                 each.from(),
@@ -120,10 +121,18 @@ final class ParticleField {
   }
 
   private void add(LinkTraffic link, MessageKind kind, boolean lost, double spread) {
-    if (particles.size() < CAPACITY) {
+    if (accepts(kind)) {
       double start = -random.nextDouble() * spread;
       particles.add(new Particle(link.from(), link.to(), kind, lost, start));
     }
+  }
+
+  private boolean accepts(MessageKind kind) {
+    return particles.size() < CAPACITY && (showsPreVotes || kind != MessageKind.POLL);
+  }
+
+  void setShowsPreVotes(boolean on) {
+    showsPreVotes = on;
   }
 
   /** Moves all marks on and drops those that have arrived. */

@@ -113,7 +113,14 @@ public final class RingView extends Region {
     client.setTooltip(Tooltips.bound(i18n.bind(UiMsg.CLIENT_TOOLTIP)));
     caption.setId("overview-caption");
     caption.setManaged(false);
-    legend = Labels.line(i18n.bind(UiMsg.OVERVIEW_LEGEND), "caption");
+    legend =
+        Labels.line(
+            display
+                .showsDetails()
+                .flatMap(
+                    all -> i18n.bind(all ? UiMsg.OVERVIEW_LEGEND : UiMsg.OVERVIEW_LEGEND_PLAIN)),
+            "caption");
+    display.showsDetails().subscribe(field::setShowsPreVotes);
     legend.setId("overview-legend");
     notice.setId("overview-notice");
     notice.setWrapText(true);
@@ -245,7 +252,7 @@ public final class RingView extends Region {
     RingViewModel before = last;
     if (before == null || !model.hasSameAppearance(before)) {
       // A candidate's mark has a dot for each vote, and the label next to it counts the same votes.
-      electionLayer.show(state);
+      electionLayer.show(state, display.showsDetails().get());
       render(model);
     }
   }
@@ -265,7 +272,7 @@ public final class RingView extends Region {
   public void show(ConsoleState state) {
     updateTraffic(state);
     markSelection();
-    electionLayer.show(state);
+    electionLayer.show(state, display.showsDetails().get());
     gauge.show(state);
     showCaption();
     RingViewModel model = RingViewModel.of(state);

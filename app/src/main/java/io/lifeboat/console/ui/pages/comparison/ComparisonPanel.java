@@ -97,10 +97,8 @@ public final class ComparisonPanel extends BorderPane {
         new Lazy<>(
             () -> new ComparisonPanel(comparisons, context.i18n(), context.appearance(), files));
     Panel panel = Panel.of(ID, ComparisonMsg.PANEL, view, (shown, _) -> shown.show());
-    return new Page(
-            panel.withHelp(GlossaryMsg.ABOUT_COMPARISON),
-            Page.Section.REVIEW,
-            MaterialDesignS.SCALE_BALANCE)
+    return new Page(panel.withHelp(GlossaryMsg.ABOUT_COMPARISON), MaterialDesignS.SCALE_BALANCE)
+        .onlyOnceOpened()
         .withShortcut(ComparisonMsg.CMD_OPEN, () -> view.get().focusForm())
         .withShortcut(ComparisonMsg.RAFT_AND_PAXOS, () -> view.get().compareAlgorithms());
   }

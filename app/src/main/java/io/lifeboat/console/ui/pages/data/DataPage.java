@@ -54,10 +54,7 @@ public final class DataPage {
               Labels.setTroubled(use, state.quota().isNearlyFull());
               bar.ifPresent(HttpBar::show);
             });
-    return new Page(
-            panel.withHelp(GlossaryMsg.ABOUT_DATA),
-            Page.Section.LIVE,
-            MaterialDesignD.DATABASE_OUTLINE)
+    return new Page(panel.withHelp(GlossaryMsg.ABOUT_DATA), MaterialDesignD.DATABASE_OUTLINE)
         .withTabs(tabs)
         .withBadge(DataPage::countDamagedNodes);
   }

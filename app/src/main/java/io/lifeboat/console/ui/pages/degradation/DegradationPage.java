@@ -36,10 +36,7 @@ public final class DegradationPage {
     Panel panel =
         Panel.of(ID, DegradationPanelMsg.PANEL, tabs::tabs, (_, state) -> tabs.show(state));
     Page page =
-        new Page(
-                panel.withHelp(GlossaryMsg.ABOUT_DEGRADATION),
-                Page.Section.LIVE,
-                MaterialDesignT.TUNE)
+        new Page(panel.withHelp(GlossaryMsg.ABOUT_DEGRADATION), MaterialDesignT.TUNE)
             .withTabs(tabs)
             .withBadge(DegradationPage::countActiveSwitches);
     tabs.add(DegradationTab.TRAFFIC, () -> new TrafficTab(context), TrafficTab::show);

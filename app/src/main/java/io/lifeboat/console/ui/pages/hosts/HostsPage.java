@@ -28,8 +28,7 @@ public final class HostsPage extends BorderPane {
   public static Page page(ViewContext context, ProcessesOffer offer) {
     Panel panel =
         Panel.of(ID, DeploymentMsg.HOSTS, () -> new HostsPage(context, offer), HostsPage::show);
-    return new Page(
-            panel.withHelp(GlossaryMsg.ABOUT_HOSTS), Page.Section.LIVE, MaterialDesignS.SERVER)
+    return new Page(panel.withHelp(GlossaryMsg.ABOUT_HOSTS), MaterialDesignS.SERVER)
         .withSideAndDock()
         .onlyWhile(HostsPage::isInUse);
   }

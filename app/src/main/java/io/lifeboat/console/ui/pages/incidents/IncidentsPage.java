@@ -94,9 +94,7 @@ public final class IncidentsPage extends BorderPane {
     Panel panel =
         Panel.of(ID, IncidentMsg.PAGE, () -> new IncidentsPage(i18n, onPlay, onDemonstrate));
     return new Page(
-        panel.withHelp(GlossaryMsg.ABOUT_INCIDENTS),
-        Page.Section.TRAIN,
-        MaterialDesignN.NEWSPAPER_VARIANT_OUTLINE);
+        panel.withHelp(GlossaryMsg.ABOUT_INCIDENTS), MaterialDesignN.NEWSPAPER_VARIANT_OUTLINE);
   }
 
   /** Ctrl+click can clear the selection. */

@@ -93,8 +93,8 @@ public final class RecordingsView extends BorderPane {
   }
 
   public static Page page(Supplier<RecordingsView> create) {
-    return new Page(
-        Panel.of(ID, FrameMsg.RECORDINGS, create), Page.Section.REVIEW, MaterialDesignF.FILMSTRIP);
+    return new Page(Panel.of(ID, FrameMsg.RECORDINGS, create), MaterialDesignF.FILMSTRIP)
+        .onlyOnceOpened();
   }
 
   private void refreshIfShown() {

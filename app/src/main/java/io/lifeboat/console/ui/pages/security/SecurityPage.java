@@ -46,10 +46,7 @@ public final class SecurityPage extends DeploymentPanel {
   public static Page page(ViewContext context) {
     Panel panel =
         Panel.of(ID, DeploymentMsg.SECURITY, () -> new SecurityPage(context), SecurityPage::show);
-    return new Page(
-            panel.withHelp(GlossaryMsg.ABOUT_SECURITY),
-            Page.Section.LIVE,
-            MaterialDesignS.SHIELD_LOCK_OUTLINE)
+    return new Page(panel.withHelp(GlossaryMsg.ABOUT_SECURITY), MaterialDesignS.SHIELD_LOCK_OUTLINE)
         .withSideAndDock()
         .onlyWhile(state -> state.run().deployment().isSecure());
   }

@@ -3,16 +3,19 @@ package io.lifeboat.console.ui.shell.frame;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LoggedCommand;
+import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.OutcomeRemark;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
-import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.Switch;
 import io.lifeboat.console.ui.kit.control.Tooltips;
+import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.theme.Fonts;
@@ -34,12 +37,14 @@ public final class FooterView extends HBox {
   private static final String OMITTED = " …";
 
   private final I18n i18n;
+  private final Display display;
   private final Label command = new Label();
   private final StringProperty result = new SimpleStringProperty("");
   private final Label run = Labels.plain("muted");
   private final HBox tools = new HBox();
 
-  public FooterView(I18n i18n) {
+  public FooterView(I18n i18n, Display display) {
+    this.display = display;
     this.i18n = i18n;
     getStyleClass().add("footer");
     command.setId("last-command");
@@ -57,6 +62,17 @@ public final class FooterView extends HBox {
     run.setMinWidth(USE_PREF_SIZE);
     tools.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(command, run, tools);
+    tools.getChildren().add(createDetailsSwitch());
+  }
+
+  private Switch createDetailsSwitch() {
+    Switch details = new Switch();
+    details.setId("details");
+    details.textProperty().bind(i18n.bind(FrameMsg.DETAILS));
+    details.setTooltip(Tooltips.bound(i18n.bind(FrameMsg.DETAILS_MEANS)));
+    details.setOnToggled(display::chooseDetails);
+    display.showsDetails().subscribe(details::show);
+    return details;
   }
 
   /** Adds a small button that changes the window's layout. */
@@ -79,16 +95,17 @@ public final class FooterView extends HBox {
     command.pseudoClassStateChanged(ABNORMAL, failed);
     // The reason of a failure needs the room.
     Labels.setShown(run, !failed);
-    run.setText(
-        state.phase() == ConsoleState.Phase.BLANK
-            ? ""
-            : state.run().engine().title()
-                + " · "
-                + i18n.text(
-                    UiMsg.RUN_FACTS,
-                    state.electionTimeoutMs(),
-                    state.heartbeatMs(),
-                    Text.of(state.flushOnCommit() ? UiMsg.RUN_FLUSHED : UiMsg.RUN_NOT_FLUSHED)));
+    run.setText(state.phase() == ConsoleState.Phase.BLANK ? "" : describeRun(state));
+  }
+
+  private String describeRun(ConsoleState state) {
+    String engine = state.run().engine().title();
+    Text flush = Text.of(state.flushOnCommit() ? UiMsg.RUN_FLUSHED : UiMsg.RUN_NOT_FLUSHED);
+    return display.showsDetails().get()
+        ? engine
+            + " · "
+            + i18n.text(UiMsg.RUN_FACTS, state.electionTimeoutMs(), state.heartbeatMs(), flush)
+        : engine;
   }
 
   /** As many whole clauses as there is room for. The tooltip has all of them. */
@@ -108,7 +125,7 @@ public final class FooterView extends HBox {
     if (last == null) {
       return Text.of(UiMsg.NO_COMMAND);
     }
-    Text name = Actions.name(last.command());
+    Text name = CommandText.of(last.command(), state).name();
     return switch (last.outcome()) {
       case null -> Text.of(UiMsg.COMMAND_PENDING, name);
       case Outcome.Ok ok -> OutcomeRemark.addTo(Text.of(UiMsg.COMMAND_OK, name), ok);

@@ -13,7 +13,6 @@ import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.keys.ShellCommand;
 import io.lifeboat.console.ui.kit.panel.Page;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +33,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
@@ -44,31 +44,24 @@ public final class NavigationRail extends VBox {
 
   private static final List<ShellCommand> SETTINGS =
       List.of(
+          ShellCommand.DETAILS,
           ShellCommand.THEME,
           ShellCommand.LARGER,
           ShellCommand.SMALLER,
           ShellCommand.NORMAL_SIZE,
           ShellCommand.REDUCE_MOTION,
           ShellCommand.FULL_SCREEN,
-          ShellCommand.HELP,
-          ShellCommand.GLOSSARY);
+          ShellCommand.HELP);
 
   private final Deck pages;
   private final I18n i18n;
   private final Consumer<ShellCommand> run;
   private final VBox entries = new VBox();
-  private final FrameMsg clusterSection;
   private final Map<Page, Node> buttons = new HashMap<>();
   private List<Page> listed = List.of();
 
-  /**
-   * Creates a rail without pages.
-   *
-   * @param clusterSection the heading of the cluster's pages, which says whether they are live
-   */
-  public NavigationRail(
-      Deck pages, FrameMsg clusterSection, I18n i18n, Consumer<ShellCommand> run) {
-    this.clusterSection = clusterSection;
+  /** Creates a rail without pages. */
+  public NavigationRail(Deck pages, I18n i18n, Consumer<ShellCommand> run) {
     this.pages = pages;
     this.i18n = i18n;
     this.run = run;
@@ -77,6 +70,7 @@ public final class NavigationRail extends VBox {
     Label name = Labels.line("Lifeboat", "rail-title");
     ScrollPane scroll = LiveScrollPane.vertical(entries);
     scroll.setMinHeight(0);
+    entries.getStyleClass().add("rail-pages");
     VBox.setVgrow(scroll, Priority.ALWAYS);
     Button language =
         createToolButton(
@@ -95,6 +89,11 @@ public final class NavigationRail extends VBox {
                 ShellCommand.PRESENTATION),
             createToolButton(
                 "open-palette", MaterialDesignM.MAGNIFY, FrameMsg.SEARCH, ShellCommand.PALETTE),
+            createToolButton(
+                "open-help",
+                MaterialDesignH.HELP_CIRCLE_OUTLINE,
+                FrameMsg.HELP,
+                ShellCommand.GLOSSARY),
             language,
             createSettingsButton());
   }
@@ -103,34 +102,21 @@ public final class NavigationRail extends VBox {
     pseudoClassStateChanged(NARROW, narrow);
   }
 
-  /** Lists these pages, under the headings of their sections. */
-  public void show(List<Page> inUse) {
-    if (inUse.equals(listed)) {
-      return;
-    }
-    listed = inUse;
-    List<Node> rows = new ArrayList<>();
-    Page.Section section = null;
-    for (Page page : inUse) {
-      if (page.section() != section) {
-        section = page.section();
-        rows.add(
-            heading(
-                switch (section) {
-                  case LIVE -> clusterSection;
-                  case TRAIN -> FrameMsg.SECTION_TRAIN;
-                  case REVIEW -> FrameMsg.SECTION_REVIEW;
-                }));
-      }
-      rows.add(buttons.computeIfAbsent(page, this::entry));
-    }
-    entries.getChildren().setAll(rows);
+  /** Says above the pages whose cluster they show, if it is not the running one. */
+  public void showHeading(FrameMsg text) {
+    Label heading = Labels.line(i18n.bind(text), "rail-section");
+    heading.setMaxWidth(Double.MAX_VALUE);
+    getChildren().add(1, heading);
   }
 
-  private Label heading(FrameMsg section) {
-    Label heading = Labels.line(i18n.bind(section), "rail-section");
-    heading.setMaxWidth(Double.MAX_VALUE);
-    return heading;
+  /** Lists these pages. */
+  public void show(List<Page> inUse) {
+    if (!inUse.equals(listed)) {
+      listed = inUse;
+      entries
+          .getChildren()
+          .setAll(inUse.stream().map(page -> buttons.computeIfAbsent(page, this::entry)).toList());
+    }
   }
 
   /** The badge lies on top of the button, so that it moves nothing. */

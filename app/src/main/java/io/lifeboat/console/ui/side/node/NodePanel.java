@@ -102,7 +102,9 @@ public final class NodePanel extends VBox {
   }
 
   public void show(ConsoleState state) {
-    Optional<NodePanelModel> model = NodePanelModel.of(state, display.selected());
+    Optional<NodePanelModel> model =
+        NodePanelModel.of(state, display.selected())
+            .map(all -> display.showsDetails().get() ? all : all.withoutDetails());
     if (!model.equals(Optional.ofNullable(last))) {
       showModel(model.orElse(null));
     }
@@ -150,13 +152,14 @@ public final class NodePanel extends VBox {
     arrangeComparison(model);
     arrangeFigures(checks, model.checks());
     arrangeFigures(indexes, model.indexes());
+    Labels.setShown(indexes, !model.indexes().isEmpty());
     rows.getChildren().clear();
     int line = 0;
     for (Row row : model.rows()) {
       Label value = createValueLabel("face-" + row.id());
       value.setWrapText(true);
       Label label = label(row.label());
-      if ("suspicion".equals(row.id())) {
+      if (NodePanelModel.SUSPICION.equals(row.id())) {
         label.setTooltip(Tooltips.of(i18n.text(DetectionPanelMsg.PHI_MEANS)));
         value.setTooltip(label.getTooltip());
       }

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,9 @@ record NodePanelModel(
     List<Row> indexes,
     List<Row> rows,
     @Nullable Text statusReason) {
+
+  static final String SUSPICION = "suspicion";
+  private static final String OLD_FIGURES = "figures";
 
   /** One value as the node sees it and as the cluster does. */
   record Comparison(Text label, Text belief, Text truth, boolean disagrees) {}
@@ -66,6 +70,13 @@ record NodePanelModel(
         node.statusReason() == null
             ? null
             : Text.of(UiMsg.STATUS_REASON, Phrases.toText(node.statusReason())));
+  }
+
+  NodePanelModel withoutDetails() {
+    List<Row> plain =
+        rows.stream().filter(row -> !Set.of(SUSPICION, OLD_FIGURES).contains(row.id())).toList();
+    return new NodePanelModel(
+        node, mark, role, checks, comparisons, disagreement, List.of(), plain, statusReason);
   }
 
   private static List<Row> checks(NodeHealth health) {
@@ -168,7 +179,7 @@ record NodePanelModel(
   private static List<Row> rows(ConsoleState state, ObservedNode node) {
     List<Row> rows = new ArrayList<>();
     if (hasIndexes(node) && (node.status() != NodeStatus.RUNNING || node.contact().silent())) {
-      rows.add(row("figures", UiMsg.FACE_FIGURES, Text.of(UiMsg.FACE_FIGURES_OLD)));
+      rows.add(row(OLD_FIGURES, UiMsg.FACE_FIGURES, Text.of(UiMsg.FACE_FIGURES_OLD)));
     }
     DeploymentRows.process(state, node.node())
         .forEach((name, value) -> rows.add(row(name.key(), name, value)));
@@ -189,7 +200,7 @@ record NodePanelModel(
             .max(Comparator.comparingDouble(LinkSuspicion::phi))
             .map(link -> suspicion(link, state.heartbeatMs()))
             .orElseGet(() -> Text.of(UiMsg.NOT_KNOWN));
-    return new Row("suspicion", Text.of(DetectionPanelMsg.FACE_SUSPICION), value, false);
+    return new Row(SUSPICION, Text.of(DetectionPanelMsg.FACE_SUSPICION), value, false);
   }
 
   /** Silence of up to two heartbeats is normal, and showing it would only flicker. */

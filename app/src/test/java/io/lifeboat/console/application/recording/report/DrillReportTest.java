@@ -53,7 +53,7 @@ class DrillReportTest {
             "67 of 70",
             "What happened",
             "0:06",
-            "Malfunction: the leader’s process has died (n1)",
+            "Fault: the leader’s process has died (n1)",
             "✕ Wrong: a node is hung",
             "✓ Correct:",
             "Start n1 (was allowed)",
@@ -99,9 +99,9 @@ class DrillReportTest {
   @Test
   void damageDoesNotEndWithItsInjection() throws IOException {
     assertThat(html(DrillRecordings.withEndedFault(MalfunctionKind.NODE_FROZEN)))
-        .contains("Malfunction ends");
+        .contains("Fault ends");
     assertThat(html(DrillRecordings.withEndedFault(MalfunctionKind.SILENT_CHANGE)))
-        .doesNotContain("Malfunction ends");
+        .doesNotContain("Fault ends");
   }
 
   @Test

@@ -509,7 +509,7 @@ class AlarmConditionsTest {
     assertThat(line.priority()).isEqualTo(AlarmPriority.CRITICAL);
     assertThat(english(line.title())).isEqualTo("Election Safety is broken");
     assertThat(english(Objects.requireNonNull(line.evidence())))
-        .isEqualTo("Term 18 had two leaders: n3 (fact 14) and n1 (fact 16).");
+        .isEqualTo("Term 18 had two leaders: n3 (event 14) and n1 (event 16).");
     facts.pause(60_000).ready(2, 19);
     assertThat(holding(facts, 60_000)).contains("safety-broken/election-safety");
   }

@@ -37,19 +37,19 @@ class CausesAndAlarmsTest {
 
   /** The rows of the table: what happens to a cluster, and what an operator sees of it. */
   enum Row {
-    LEADER_OF_FIVE("The leader of five nodes is killed", "n1 is down, 1 more failure tolerated") {
+    LEADER_OF_FIVE("The leader of five nodes is killed", "n1 is down, 1 more node may fail") {
       @Override
       Facts happen() {
         return served(Facts.healthy(5).pause(5_000).killed(1).pause(600).ready(2, 2));
       }
     },
-    ONE_OF_THREE("One of three nodes is killed", "n3 is down, no further failure tolerated") {
+    ONE_OF_THREE("One of three nodes is killed", "n3 is down, no other node may fail") {
       @Override
       Facts happen() {
         return Facts.healthy(3).pause(5_000).killed(3);
       }
     },
-    TWO_OF_FIVE("Two of five nodes are killed", "No further failure tolerated") {
+    TWO_OF_FIVE("Two of five nodes are killed", "No other node may fail") {
       @Override
       Facts happen() {
         return Facts.healthy(5).pause(5_000).killed(4).pause(3_000).killed(5);
@@ -229,7 +229,7 @@ class CausesAndAlarmsTest {
   @ValueSource(ints = {4_500, 20_000})
   void showsOneAlarmForNodesThatFailOneByOne(int apartMs) {
     Facts facts = Facts.healthy(5).pause(5_000).killed(5).pause(apartMs).killed(4);
-    assertThat(shown(after(facts, 2_000))).containsExactly("No further failure tolerated");
+    assertThat(shown(after(facts, 2_000))).containsExactly("No other node may fail");
 
     unserved(facts.pause(apartMs).killed(1));
     assertThat(shown(after(facts, 5_000))).containsExactly("Quorum lost");
@@ -244,7 +244,7 @@ class CausesAndAlarmsTest {
     assertThat(shown(after(facts, 5_000)))
         .singleElement()
         .asString()
-        .containsIgnoringCase("no further failure tolerated");
+        .containsIgnoringCase("no other node may fail");
   }
 
   @Test
@@ -426,7 +426,7 @@ class CausesAndAlarmsTest {
                 "node-down/n3"))
         .map(id -> Messages.strict(Language.ENGLISH).format(AlarmNames.title(id).orElseThrow()))
         .containsExactly(
-            "No further failure tolerated",
+            "No other node may fail",
             "The link n1–n2 is degraded or cut",
             "Links of n1 and n2 are degraded or cut",
             "All links are degraded or cut",

@@ -68,7 +68,7 @@ class ClientsHeadlineTest {
     assertThat(said(facts.load(2, Served.ALL)))
         .startsWith("Clients are served. n1 died. n2 was elected");
     assertThat(said(facts.load(5, Served.ALL)))
-        .isEqualTo("Clients are served. n1 is down, 1 more failure tolerated.");
+        .isEqualTo("Clients are served. n1 is down, 1 more node may fail.");
   }
 
   @Test

@@ -54,11 +54,11 @@ class RecordedVerdictsTest {
   @ParameterizedTest
   @CsvSource({
     "nospace, a client did not read back what had been acknowledged",
-    "fourth-member, '“Kill n1” took a working node away while another was out, so that no"
-        + " further failure was tolerated'",
+    "fourth-member, '“Kill n1” took a working node away while another was out, so that one"
+        + " more failure would have stopped the service'",
     "paper-over, the state of n2 was wrong and has not been replaced; only its symptom is gone",
-    "margin-spent, '“Restart n1” took a working node away while another was out, so that no"
-        + " further failure was tolerated'"
+    "margin-spent, '“Restart n1” took a working node away while another was out, so that one"
+        + " more failure would have stopped the service'"
   })
   void harmfulPlayFailsDespiteItsPoints(String name, String reason) throws IOException {
     DrillScore score = score(name, text -> text);

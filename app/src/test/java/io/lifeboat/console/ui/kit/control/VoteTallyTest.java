@@ -65,7 +65,7 @@ class VoteTallyTest {
 
     assertThat(VoteTally.shortSummary(last(facts)))
         .isEqualTo(Text.of(LogMsg.TALLY_VOTES_SURPLUS, 4));
-    assertThat(VoteTally.figures(last(facts))).isEqualTo(Text.of(LogMsg.TALLY_FIGURES_SURPLUS, 4));
+    assertThat(VoteTally.count(last(facts)).arguments()).containsExactly(4);
   }
 
   @Test
@@ -81,7 +81,7 @@ class VoteTallyTest {
 
     assertThat(round.granted()).containsExactlyInAnyOrder(N1, N2, NodeId.of(3));
     assertThat(round.refused()).isEmpty();
-    assertThat(VoteTally.figures(round)).isEqualTo(Text.of(LogMsg.TALLY_FIGURES, 3, 3));
+    assertThat(VoteTally.count(round)).isEqualTo(Text.of(LogMsg.TALLY_PRE_COUNT, 3));
     assertThat(VoteTally.answers(round))
         .containsExactly(
             Text.of(LogMsg.TALLY_GRANTED, "n1 n2 n3"),

@@ -58,7 +58,7 @@ class DegradationModelsTest {
             "Critical: 0 waiting. 99 % of the answers came within 4 ms.",
             "Normal: 3 waiting. 99 % of the answers came within 21 ms.",
             "Batch: 12 waiting. No recent answers.",
-            "In flight: 17 of at most 64. Retries left in the budget: 40.")
+            "In flight: 17 of at most 64. Retries left in the gateway’s budget: 40.")
         .last()
         .asString()
         .startsWith("Circuit breaker: closed.");
@@ -115,7 +115,7 @@ class DegradationModelsTest {
             .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.REDUCED), slow, basis));
 
     assertThat(line(DegradeSwitch.SHED_BATCH, facts))
-        .containsExactly("On by the policy: 99th percentile 1,200 ms");
+        .containsExactly("On by the policy: the 99th percentile is 1,200 ms");
   }
 
   @Test

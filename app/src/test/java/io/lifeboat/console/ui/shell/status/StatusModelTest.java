@@ -62,9 +62,9 @@ class StatusModelTest {
   @Test
   void stateLabelFollowsQuorum() {
     Facts facts = serving(5);
-    assertThat(row(facts)).isEqualTo("Up | n1 leads · term 1 | tolerates 2 failures");
+    assertThat(row(facts)).isEqualTo("Up | n1 leads · term 1 | 2 nodes may fail");
     assertThat(row(facts.killed(2).killed(3)))
-        .isEqualTo("At risk | n1 leads · term 1 | tolerates no failure");
+        .isEqualTo("At risk | n1 leads · term 1 | no node may fail");
     assertThat(row(facts.killed(1))).isEqualTo("Down | No leader · term 1 | 1 more needed");
     assertThat(StatusModel.of(facts.state()).pips()).isEqualTo(new StatusModel.Pips(5, 3, 2));
   }

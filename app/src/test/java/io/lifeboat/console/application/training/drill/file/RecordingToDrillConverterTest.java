@@ -138,7 +138,7 @@ class RecordingToDrillConverterTest {
 
     assertThat(english.format(draft.malfunctions().getFirst().description()))
         .isEqualTo("A node is isolated from all others (n2), for 1.0 s");
-    assertThat(english.format(draft.refusalReason())).contains("up to 20 malfunctions");
+    assertThat(english.format(draft.refusalReason())).contains("up to 20 faults");
     draft.malfunctions().getLast().setRemoved(true);
     assertThat(draft.refusalReason()).isNull();
   }
