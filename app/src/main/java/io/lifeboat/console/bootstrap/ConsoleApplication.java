@@ -10,17 +10,20 @@ import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.application.diagnostics.NoWindowException;
 import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.recording.Recordings;
+import io.lifeboat.console.application.results.RecordedDebriefs;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.PreferencesStore;
 import io.lifeboat.console.application.settings.PreferencesStore.LoadResult;
 import io.lifeboat.console.application.settings.ThemeChoice;
+import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillFiles;
+import io.lifeboat.console.application.training.drill.play.DebriefArchive;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.play.DrillHistory;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
@@ -77,6 +80,7 @@ public final class ConsoleApplication {
   private final PreferencesStore preferencesStore;
   private final ComparisonRunner runner;
   private final Path data;
+  private final DebriefArchive debriefs;
   private final @Nullable String givenName;
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile int exitCode = NOT_STARTED;
@@ -141,6 +145,10 @@ public final class ConsoleApplication {
     this.preferencesStore = preferencesStore;
     this.runner = runner;
     this.data = data;
+    // A console that records nothing still reads what earlier ones recorded.
+    this.debriefs =
+        new RecordedDebriefs(
+            recordings == null ? new Recordings(UserDirectories.recordingsIn(data)) : recordings);
     this.givenName = options.config().access().name();
     this.language = language;
     this.theme = theme;
@@ -228,6 +236,7 @@ public final class ConsoleApplication {
             DrillHistory.in(data),
             FxThread::later);
     made.useName(name, names::save);
+    made.useArchive(debriefs);
     return made;
   }
 
@@ -385,19 +394,18 @@ public final class ConsoleApplication {
     } else if (next.isTrainee()) {
       role = new WindowRole.Trainee(drills);
     } else {
-      role = new WindowRole.Operator(drills, otherClusters(next, drills));
+      role = new WindowRole.Operator(drills, otherClusters(next));
     }
     return new WindowSetup(role, http, Objects.requireNonNull(classroom).controllers(drills));
   }
 
-  private WindowRole.@Nullable OtherClusters otherClusters(Session next, DrillController drills) {
+  private WindowRole.@Nullable OtherClusters otherClusters(Session next) {
     if (!next.isUserCluster()
         || next.visibleCluster().config().access().role() != AccessRole.INSTRUCTOR) {
       return null;
     }
     return new WindowRole.OtherClusters(
         choice -> replace(current -> sessions.replaceOwn(current, choice)),
-        drill -> drills.start(drill),
         this::demonstrate,
         interrupted);
   }

@@ -70,8 +70,7 @@ class DrillByClicksTest extends GuiTest {
 
   private void chooseDrill() throws Exception {
     click("show-drills");
-    until("the drills", () -> isThere("drill-offer-the-leader-dies"));
-    click("drill-start-the-leader-dies");
+    click("drill-next");
     until(
         "the drill",
         () ->
@@ -171,7 +170,7 @@ class DrillByClicksTest extends GuiTest {
   void postponesChangeBecauseOfItsWeakness() throws Exception {
     openConsole();
     click("show-drills");
-    until("the drills", () -> isThere("drill-offer-move-a-node"));
+    openDrill("move-a-node");
     onFx(
         () -> {
           ((TextField) find("drill-seed")).setText("9"); // n2 is behind
@@ -210,13 +209,13 @@ class DrillByClicksTest extends GuiTest {
             .orElseThrow();
     openConsole();
     click("show-drills");
-    until("the drills", () -> isThere("drill-offer-the-leader-dies"));
+    teach("drill-with-seed");
     onFx(
         () -> {
           ((TextField) find("drill-seed")).setText(String.valueOf(seed));
           return null;
         });
-    click("drill-on-call");
+    click("drill-on-call-start");
     until("the briefing", () -> isThere("drill-begin"));
     assertThat(textOf("drill-title")).isEqualTo("On call");
     click("drill-begin");
@@ -269,5 +268,12 @@ class DrillByClicksTest extends GuiTest {
         .filteredOn(line -> line.points() < line.of() || line.points() < 0)
         .extracting(DrillScore.Line::subject)
         .isSubsetOf("serve");
+
+    Thread.setDefaultUncaughtExceptionHandler(before);
+    openConsole();
+    left = false;
+    click("show-drills");
+    click("learnt-debrief-the-leader-dies");
+    await("the same debrief after a restart", () -> textOf("debrief-total").equals(total.group()));
   }
 }

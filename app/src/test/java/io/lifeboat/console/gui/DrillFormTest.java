@@ -38,7 +38,7 @@ class DrillFormTest extends GuiTest {
             new DrillHistory(folder.resolve("drills.jsonl")),
             FxThread::later);
     openAlone(() -> pane = new DrillPane(drills, i18n, new Appearance(Theme.LIGHT, 1)), 900, 700);
-    click("drill-page-editor");
+    teach("drill-write");
     click("drill-new");
   }
 

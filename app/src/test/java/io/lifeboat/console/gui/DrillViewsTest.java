@@ -97,8 +97,8 @@ class DrillViewsTest extends GuiTest {
   }
 
   private void chooseFirst() {
-    until("the drills", () -> isThere("drill-start-the-leader-dies"));
-    click("drill-start-the-leader-dies");
+    until("the drills", () -> isThere("drill-offer-the-leader-dies"));
+    click("drill-next");
     until("the drill", () -> isThere("drill-title"));
   }
 
@@ -195,9 +195,17 @@ class DrillViewsTest extends GuiTest {
         .isEqualTo("Look beyond the process status");
 
     click("drill-page-catalogue");
-    until("the best score", () -> textOf("drill-facts-the-leader-dies").endsWith("best 95 %"));
-    assertThat(textOf("drill-next")).isEqualTo("Next: Look beyond the process status");
+    until("the lesson", () -> isThere("learnt-debrief-the-leader-dies"));
+    assertThat(textOf("drill-next-title")).isEqualTo("Look beyond the process status");
+    assertThat(find("drill-offer-the-leader-dies").getAccessibleHelp())
+        .isEqualTo("passed later, or with a hint or pause");
     shot("drill-catalogue");
+    click("drill-offer-the-leader-dies");
+    assertThat(textOf("drill-facts")).endsWith("best 95 %");
+
+    // Nothing was recorded, but the last debrief is still known.
+    click("attempt-debrief-0");
+    until("the debrief again", () -> isThere("debrief-date"));
   }
 
   /** Chooses any kind, also one that this drill's seed does not offer. */
@@ -420,8 +428,8 @@ class DrillViewsTest extends GuiTest {
   @Test
   void editorAsksBeforeItDiscardsUnsavedChanges() throws Exception {
     openPane(900, 800);
-    until("the drills", () -> isThere("drill-start-the-leader-dies"));
-    click("drill-page-editor");
+    until("the drills", () -> isThere("drill-offer-the-leader-dies"));
+    teach("drill-write");
     until("a drill to start from", () -> !find("drill-open").isDisabled());
     click("drill-open");
     click("drill-open");
@@ -450,8 +458,8 @@ class DrillViewsTest extends GuiTest {
   @Test
   void editsValidatesAndSavesDrill() throws Exception {
     openPane(900, 800);
-    until("the drills", () -> isThere("drill-start-the-leader-dies"));
-    click("drill-page-editor");
+    until("the drills", () -> isThere("drill-offer-the-leader-dies"));
+    teach("drill-write");
     until("a drill to start from", () -> !find("drill-open").isDisabled());
     click("drill-open");
     until("no mistake", () -> textOf("drill-verdict").equals("No errors."));

@@ -423,6 +423,24 @@ abstract class GuiTest {
     press(KeyCode.ENTER);
   }
 
+  /** Chooses an entry of the menu Teach on the page Drills. */
+  void teach(String entry) {
+    click("drill-teach");
+    click(entry);
+  }
+
+  /** Opens the detail of a drill of the course, and unfolds the chapters if necessary. */
+  void openDrill(String drill) throws Exception {
+    await("the course", () -> isThere("chapter-1-more"));
+    if (!isThere("drill-offer-" + drill)) {
+      reveal("chapter-1-more");
+      click("chapter-1-more");
+      awaitFrames();
+    }
+    reveal("drill-offer-" + drill);
+    click("drill-offer-" + drill);
+  }
+
   /** Chooses a fault or a shape in the open form of faults, by keyboard. */
   void chooseFault(String name) {
     click("fault-type");

@@ -114,9 +114,7 @@ class HttpSwitchTest extends GuiTest {
     clusters.getFirst().submit(new NemesisCommand.UnfreezeNode(NodeId.of(3)));
 
     click("show-drills");
-    await("the way to lead", () -> isThere("drill-lead"));
-    reveal("drill-lead");
-    click("drill-lead");
+    teach("drill-lead");
     awaitReply("curl " + url, reply -> reply.status() == 404);
     clusters.getLast().start().toCompletableFuture().join();
     awaitMetric("node_up{node=\"n3\"} 1");

@@ -108,8 +108,7 @@ class LedExerciseTest extends GuiTest {
     size(1440, 900);
     await("the window", () -> isThere("overview"));
     click("show-drills");
-    until("the way to lead", () -> isThere("drill-lead"));
-    press("drill-lead");
+    teach("drill-lead");
     until("the instructor's window", () -> isThere("instructor-mark"));
     until("the trainee's window", () -> trainee() != null);
     look(instructor);

@@ -198,7 +198,7 @@ class ManualPictures extends GuiTest {
     openConsole(FIVE);
     size(1440, 900);
     takePage("drills");
-    click("drill-start-the-leader-dies");
+    click("drill-next");
     await("the briefing", () -> isThere("drill-begin"));
     click("drill-begin");
     await("the task", () -> isThere("drill-task-acknowledge"));
@@ -211,7 +211,7 @@ class ManualPictures extends GuiTest {
     openConsole(FIVE.withSize(3));
     Stage instructor = stage();
     click("show-drills");
-    click("drill-lead");
+    teach("drill-lead");
     await("the exercise", () -> isThere("instructor-mark") && trainees().findAny().isPresent());
     Stage trainee = onFx(() -> trainees().findAny().orElseThrow());
     adopt(trainee);

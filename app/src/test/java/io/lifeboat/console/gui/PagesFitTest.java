@@ -9,7 +9,6 @@ import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.ui.kit.control.ResponsiveColumns;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import io.lifeboat.console.ui.kit.theme.Themes;
@@ -44,8 +43,7 @@ class PagesFitTest extends WholeWindowTest {
           Map.entry("show-degradation", "tolerance-medium"),
           Map.entry("show-security", "security-turn-on"),
           Map.entry("show-hosts", "hosts-turn-on"),
-          Map.entry("show-drills", "drill-start-the-leader-dies"),
-          Map.entry("show-incidents", "incident-play"),
+          Map.entry("show-drills", "drill-next"),
           Map.entry("show-class", "class-join"),
           Map.entry("show-recordings", "recording-open"),
           Map.entry("show-comparison", "compare-run"));
@@ -117,21 +115,23 @@ class PagesFitTest extends WholeWindowTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void allShippedDrillsAreVisibleInDefaultWindow(Language language) throws Exception {
+  void wholeCourseIsInSightInDefaultWindow(Language language) throws Exception {
     openWithAllPages(new ScriptedCluster(5, true), 1440, 900);
     language(language);
     click("show-drills");
-    await("the cards", () -> isThere("drill-start-the-leader-dies"));
+    await("the course", () -> isThere("drill-next"));
     awaitFrames();
     shot("drills-" + language);
 
-    assertThat(
-            onFx(
-                () ->
-                    BuiltInDrills.NAMES.stream()
-                        .filter(id -> !isInSight("drill-offer-" + id))
-                        .toList()))
-        .isEmpty();
+    List<String> parts =
+        List.of(
+            "drill-next",
+            "drill-on-call",
+            "chapter-1-more",
+            "chapter-4-more",
+            "learnt-none",
+            "incidents-more");
+    assertThat(onFx(() -> parts.stream().filter(id -> !isInSight(id)).toList())).isEmpty();
   }
 
   @Test

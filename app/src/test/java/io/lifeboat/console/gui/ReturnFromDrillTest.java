@@ -85,7 +85,7 @@ class ReturnFromDrillTest extends GuiTest {
 
   private void startDrill() {
     click("show-drills");
-    click("drill-start-the-leader-dies");
+    click("drill-next");
   }
 
   private ListView<?> events() {
@@ -107,7 +107,7 @@ class ReturnFromDrillTest extends GuiTest {
     click("drill-text");
     type("draft");
     click("drill-page-catalogue");
-    click("drill-start-the-leader-dies");
+    click("drill-next");
     await("the briefing", () -> isThere("drill-begin"));
 
     console.quit();
@@ -145,7 +145,7 @@ class ReturnFromDrillTest extends GuiTest {
 
   private void openEditor() {
     click("show-drills");
-    click("drill-page-editor");
+    teach("drill-write");
   }
 
   private void leaveDrillEarlyAndFindEverythingAgain(ClusterConfig config, String name)

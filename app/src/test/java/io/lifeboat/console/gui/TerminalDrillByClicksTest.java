@@ -49,8 +49,7 @@ class TerminalDrillByClicksTest extends GuiTest {
     size(1280, 640);
     clusters.getFirst().start().toCompletableFuture().get(2, TimeUnit.MINUTES);
     click("show-drills");
-    click("drill-in-terminal");
-    reveal("drill-start-etcd-corrupt-member");
+    openDrill("etcd-corrupt-member");
     click("drill-start-etcd-corrupt-member");
 
     await("the briefing", () -> isThere("terminal-only") && isThere("drill-begin"));

@@ -53,7 +53,7 @@ abstract class WholeWindowTest extends GuiTest {
             FxThread::later);
     drills.setOnLead(this::depart);
     WindowRole.OtherClusters others =
-        new WindowRole.OtherClusters(_ -> depart(), _ -> depart(), _ -> depart(), null);
+        new WindowRole.OtherClusters(_ -> depart(), _ -> depart(), null);
     setup = new WindowSetup(new WindowRole.Operator(drills, others), null, createClass(drills));
     open(cluster, width, height);
     onFx(() -> keepClassOnLoopback(stage().getScene()));
@@ -132,6 +132,9 @@ abstract class WholeWindowTest extends GuiTest {
       }
       awaitFrames();
       visitor.visit(id);
+      if (id.equals("show-drills")) {
+        teach("drill-write");
+      }
       visitViews(known, visitor);
     }
   }

@@ -5,30 +5,44 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The line that points a terminal at the cluster of an external engine. */
+/** Lines for a terminal, such as the one that points it at the cluster of an external engine. */
 public final class TerminalSetUp {
+  private static final boolean IS_POSIX = File.separatorChar == '/';
+
   private TerminalSetUp() {}
 
-  /** For this system's usual shell. The launchers and the packages say where they are. */
+  /** For this system's usual shell. */
   public static String line() {
+    return onPath(loadCommand(IS_POSIX));
+  }
+
+  /** Puts Lifeboat on the PATH before this command, if necessary. */
+  public static String onPath(String command) {
+    // The launchers and the packages say where they are.
     String packaged = System.getProperty("jpackage.app-path");
-    return line(
+    return onPath(
+        command,
         packaged == null ? System.getProperty("lifeboat.launcher") : new File(packaged).getParent(),
         Objects.requireNonNullElse(System.getenv("PATH"), ""),
-        File.separatorChar == '/');
+        IS_POSIX);
+  }
+
+  static String loadCommand(boolean isPosix) {
+    return isPosix
+        ? "eval \"$(lifeboat env --plain)\""
+        : "lifeboat env --plain | Invoke-Expression";
   }
 
   /**
    * @param folder where the program is; null if that is not known
    */
-  static String line(@Nullable String folder, String searchPath, boolean isPosix) {
-    String load =
-        isPosix ? "eval \"$(lifeboat env --plain)\"" : "lifeboat env --plain | Invoke-Expression";
+  static String onPath(
+      String command, @Nullable String folder, String searchPath, boolean isPosix) {
     if (folder == null || List.of(searchPath.split(isPosix ? ":" : ";", -1)).contains(folder)) {
-      return load;
+      return command;
     }
     return isPosix
-        ? "PATH='" + folder.replace("'", "'\\''") + "':$PATH; " + load
-        : "$env:PATH = '" + folder.replace("'", "''") + ";' + $env:PATH; " + load;
+        ? "PATH='" + folder.replace("'", "'\\''") + "':$PATH; " + command
+        : "$env:PATH = '" + folder.replace("'", "''") + ";' + $env:PATH; " + command;
   }
 }

@@ -118,6 +118,11 @@ public final class Recordings {
     }
   }
 
+  /** Whether the file has the name that a run with this seed is given. */
+  public static boolean isNamedAfter(Path recording, long seed) {
+    return stem(recording).matches(".*_" + seed + "(-\\d+)?");
+  }
+
   private FolderCleanup cleanup() {
     return new FolderCleanup(this, mostBytes, clock, new RecordingCompressor(folder, _ -> {}));
   }
@@ -172,7 +177,8 @@ public final class Recordings {
     return found;
   }
 
-  private List<Path> files() throws IOException {
+  /** The files of all recordings, in any order. */
+  public List<Path> files() throws IOException {
     try (Stream<Path> all = Files.list(folder)) {
       return all.filter(file -> hasSuffix(file.toString())).toList();
     } catch (NoSuchFileException e) {

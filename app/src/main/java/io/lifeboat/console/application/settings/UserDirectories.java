@@ -84,6 +84,10 @@ public record UserDirectories(Path config, Path data, Path logs, Path cache) {
 
   /** The folder of the recordings of runs. */
   public Path recordings() {
+    return recordingsIn(data);
+  }
+
+  public static Path recordingsIn(Path data) {
     return data.resolve("recordings");
   }
 

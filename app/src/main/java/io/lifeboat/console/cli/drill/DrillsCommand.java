@@ -9,7 +9,7 @@ import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import picocli.CommandLine.Command;
 
-/** Lists the built-in drills. */
+/** Lists the built-in drills by chapter. */
 @Command(description = "${cli.drills-about}")
 public final class DrillsCommand extends BaseCommand {
   private static final double MS_PER_SECOND = 1_000;
@@ -20,23 +20,28 @@ public final class DrillsCommand extends BaseCommand {
 
   @Override
   protected int run() {
-    for (String name : BuiltInDrills.ALL) {
-      Drill drill = BuiltInDrills.load(name);
-      String line =
-          messages.get(
-              CliMsg.DRILL_LINE,
-              drill.grade().label(),
-              drill.initialCluster().nodes(),
-              drill.limits().timeMs() / MS_PER_SECOND / 60);
-      terminal
-          .out()
-          .println(name + " · " + drill.title().in(messages.language()) + " (" + line + ")");
-      terminal.out().println("    " + drill.story().in(messages.language()));
-      DrillCluster.missingProgram(drill)
-          .ifPresent(need -> terminal.out().println("    " + messages.format(need)));
+    for (BuiltInDrills.Chapter chapter : BuiltInDrills.Chapter.values()) {
+      terminal.out().println(messages.format(chapter.heading()));
+      chapter.drills().forEach(this::print);
+      terminal.out().println();
     }
-    terminal.out().println();
     terminal.out().println(messages.get(CliMsg.DRILLS_HINT, BuiltInDrills.NAMES.getFirst()));
     return ExitCode.HOLDS;
+  }
+
+  private void print(String name) {
+    Drill drill = BuiltInDrills.load(name);
+    String line =
+        messages.get(
+            CliMsg.DRILL_LINE,
+            drill.grade().label(),
+            drill.initialCluster().nodes(),
+            drill.limits().timeMs() / MS_PER_SECOND / 60);
+    terminal
+        .out()
+        .println(name + " · " + drill.title().in(messages.language()) + " (" + line + ")");
+    terminal.out().println("    " + drill.story().in(messages.language()));
+    DrillCluster.missingProgram(drill)
+        .ifPresent(need -> terminal.out().println("    " + messages.format(need)));
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.GlossaryMsg;
+import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.OnCallMsg;
@@ -21,6 +22,7 @@ import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.panel.Page;
 import io.lifeboat.console.ui.kit.panel.Panel;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.pages.classroom.ClassPage;
 import io.lifeboat.console.ui.pages.cluster.ClusterPage;
 import io.lifeboat.console.ui.pages.drills.DrillFrame;
 import io.lifeboat.console.ui.pages.drills.DrillPane;
@@ -39,6 +41,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 /** Manages the Drills panel and, during a drill, the task tab and the debrief. */
 final class DrillUiCoordinator {
   static final String PAGE = "drills";
+
+  /** Stored preferences and demonstrations may name this place. */
+  private static final String INCIDENTS = "incidents";
 
   private final DrillController drills;
   private final Panels panels;
@@ -64,7 +69,7 @@ final class DrillUiCoordinator {
     // The controller outlives the window, so an old panel must not receive the next drill's
     // updates.
     drills.setOnChange(() -> {});
-    pane = new Lazy<>(() -> createPane(context, drills, role));
+    pane = new Lazy<>(() -> createPane(context));
     cover = new Lazy<>(() -> new TerminalOnlyPage(drills, context.i18n()));
     if (role instanceof WindowRole.Instructor instructor) {
       addInstructorTab(side, instructor.exercise());
@@ -76,9 +81,15 @@ final class DrillUiCoordinator {
     }
   }
 
-  private static DrillPane createPane(
-      ViewContext context, DrillController drills, WindowRole role) {
+  private DrillPane createPane(ViewContext context) {
     DrillPane pane = new DrillPane(drills, context.i18n(), context.appearance());
+    if (panels.has(ClassPage.ID)) {
+      pane.catalogue().setOnOpenClass(() -> context.navigator().open(ClassPage.ID));
+    }
+    WindowRole.OtherClusters others = role.otherClusters();
+    if (others != null) {
+      pane.catalogue().setOnDemonstrate(others.demonstrate());
+    }
     if (role instanceof WindowRole.TeamMember) {
       pane.setInstructorLed(InstructorMsg.WAITING);
     } else if (role instanceof WindowRole.Instructor) {
@@ -89,7 +100,18 @@ final class DrillUiCoordinator {
 
   Page page() {
     Panel panel = Panel.of(PAGE, DrillMsg.PANEL, pane, (view, _) -> view.show());
-    return new Page(panel.withHelp(GlossaryMsg.ABOUT_DRILLS), MaterialDesignS.SCHOOL_OUTLINE);
+    Page page = new Page(panel.withHelp(GlossaryMsg.ABOUT_DRILLS), MaterialDesignS.SCHOOL_OUTLINE);
+    if (role instanceof WindowRole.TeamMember) {
+      return page;
+    }
+    panels.addPlace(INCIDENTS, PAGE, this::showIncidents);
+    return page.withShortcut(IncidentMsg.PAGE, this::showIncidents)
+        .withShortcut(DrillMsg.PAGE_EDITOR, () -> open(DrillPane.Page.EDITOR));
+  }
+
+  private void showIncidents() {
+    pane.get().openPage(DrillPane.Page.CATALOGUE);
+    pane.get().catalogue().showIncidents();
   }
 
   /** A trainee's frame, which belongs above every page. */

@@ -12,7 +12,6 @@ import io.lifeboat.console.ui.pages.data.DataPage;
 import io.lifeboat.console.ui.pages.degradation.DegradationPage;
 import io.lifeboat.console.ui.pages.hosts.HostsPage;
 import io.lifeboat.console.ui.pages.hosts.ProcessesOffer;
-import io.lifeboat.console.ui.pages.incidents.IncidentsPage;
 import io.lifeboat.console.ui.pages.recordings.RecordingsView;
 import io.lifeboat.console.ui.pages.security.SecurityPage;
 import java.util.List;
@@ -47,8 +46,6 @@ final class Pages {
             Optional.ofNullable(drills).map(DrillUiCoordinator::page),
             Optional.of(SecurityPage.page(context)),
             Optional.of(HostsPage.page(context, processes)),
-            Optional.ofNullable(setup.role().otherClusters())
-                .map(it -> IncidentsPage.page(i18n, it.play(), it.demonstrate())),
             Optional.ofNullable(setup.classroom()).map(it -> ClassPage.page(i18n, it, files)),
             Optional.ofNullable(services.recordings())
                 .filter(_ -> !setup.role().isTrainee())

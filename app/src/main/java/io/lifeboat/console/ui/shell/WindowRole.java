@@ -2,7 +2,6 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.instructor.InstructorController;
 import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
@@ -44,10 +43,7 @@ public sealed interface WindowRole {
    * @param interrupted a demonstration that was left before its end, or null
    */
   record OtherClusters(
-      Consumer<NewClusterSettings> start,
-      Consumer<Drill> play,
-      Consumer<Demo> demonstrate,
-      @Nullable Demo interrupted) {}
+      Consumer<NewClusterSettings> start, Consumer<Demo> demonstrate, @Nullable Demo interrupted) {}
 
   @Nullable DrillController drills();
 

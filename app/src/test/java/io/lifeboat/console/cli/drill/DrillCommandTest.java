@@ -72,6 +72,9 @@ class DrillCommandTest extends ConsoleCommandTest {
     assertThat(out.toString().lines())
         .contains("the-leader-dies · Respond to your first alarm (basic, 3 nodes, at most 3 min)");
     BuiltInDrills.NAMES.forEach(name -> assertThat(out.toString()).contains(name + " · "));
+    assertThat(out.toString())
+        .containsSubsequence(
+            "1. First response", "whatever-it-is", "2. Finding the cause", "now-and-then");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.oncall;
 
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.file.BlindDrill;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
@@ -43,16 +44,24 @@ public enum OnCall {
     return drill.isOnCall() && drill.id().startsWith(NAME + "-");
   }
 
-  /** Starts a case of the kind that the list shows, and that suits the trainee's results. */
+  /** Starts a case of the same kind as the last drill. */
   public static void start(DrillController drills) {
-    start(drills, DrillController.randomSeed());
+    of(drills.isInTerminal()).startSuitable(drills);
   }
 
-  /** Starts the case of this seed, or of the next one that suits the trainee's results. */
-  public static void start(DrillController drills, long firstSeed) {
-    OnCall cases = of(drills.isInTerminal());
-    long seed = cases.preferredSeed(firstSeed, drills.results().done());
-    drills.choose(cases.draw(seed), seed);
+  /** Starts a case that suits the trainee's results. */
+  public void startSuitable(DrillController drills) {
+    long seed = preferredSeed(DrillController.randomSeed(), drills.results().done());
+    drills.choose(draw(seed), seed);
+  }
+
+  /** The command that plays such a case without a window. */
+  public String shellCommand() {
+    EngineKind engine = sources().getFirst().initialCluster().engine();
+    return "lifeboat drill "
+        + NAME
+        + (this == IN_TERMINAL ? " --engine " + engine.word() : "")
+        + " --shell";
   }
 
   /**

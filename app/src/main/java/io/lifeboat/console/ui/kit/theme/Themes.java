@@ -24,6 +24,7 @@ public final class Themes {
           "picture",
           "degradation",
           "drills",
+          "course",
           "classroom",
           "stage",
           "speaker");

@@ -1,8 +1,10 @@
 package io.lifeboat.console.ui.pages.drills;
 
 import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.console.application.results.Achievements;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.CourseMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
@@ -33,6 +35,8 @@ import io.lifeboat.console.ui.kit.theme.Appearance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -59,6 +63,7 @@ public final class DebriefView extends BorderPane {
   private final I18n i18n;
   private final Label title = Labels.wrapping("page-title");
   private final Label trainees = Labels.wrapping("lesson-heading");
+  private final Label date = Labels.wrapping("muted");
   private final Label end = Labels.wrapping();
   private final Label verdict = Labels.wrapping("drill-state");
   private final VBox incident = Boxes.column("drill-tasks");
@@ -84,6 +89,11 @@ public final class DebriefView extends BorderPane {
   private final HBox tools;
   private @Nullable Debrief shown;
 
+  /** Takes the place of the most recent debrief. */
+  private @Nullable Debrief earlier;
+
+  private String earlierDate = "";
+
   /** Creates the view for the most recent drill. */
   public DebriefView(DrillController drills, I18n i18n, Appearance appearance) {
     this.drills = drills;
@@ -92,6 +102,7 @@ public final class DebriefView extends BorderPane {
     setMinSize(280, 150);
     title.setId("debrief-title");
     trainees.setId("debrief-trainees");
+    date.setId("debrief-date");
     end.setId("debrief-end");
     verdict.setId("debrief-verdict");
     incident.setId("debrief-story");
@@ -108,14 +119,14 @@ public final class DebriefView extends BorderPane {
     picture = new DebriefCanvas(i18n, appearance, true);
     clients = new DebriefCanvas(i18n, appearance, false);
     checklist = new ChecklistView("debrief-checklist", ChecklistMsg.HEADING, i18n);
-    again = new ActionButton("debrief-again", () -> drills.repeat(true));
-    other = new ActionButton("debrief-other", () -> drills.repeat(false));
+    again = new ActionButton("debrief-again", () -> repeat(true));
+    other = new ActionButton("debrief-other", () -> repeat(false));
     next = new ActionButton("debrief-next", this::startNext);
     tools = new HBox(6, again, other, next);
     tools.setAlignment(Pos.CENTER_RIGHT);
     tools.setMinWidth(USE_PREF_SIZE);
     total.setMinWidth(USE_PREF_SIZE);
-    VBox words = new VBox(title, trainees, verdict, end);
+    VBox words = new VBox(title, trainees, verdict, end, date);
     words.setMinWidth(0);
     HBox.setHgrow(words, Priority.ALWAYS);
     HBox head = Boxes.row("page-head", words, total, tools);
@@ -156,16 +167,36 @@ public final class DebriefView extends BorderPane {
     Labels.setShown(tools, false);
   }
 
-  /** Shows the most recent result unless it is already shown. */
+  /** Shows the debrief of an earlier attempt, which ended at this time. */
+  void showEarlier(Debrief debrief, String endedAt) {
+    earlier = debrief;
+    earlierDate = endedAt;
+  }
+
+  void forgetEarlier() {
+    earlier = null;
+  }
+
+  boolean hasDebrief() {
+    return earlier != null || drills.debrief() != null;
+  }
+
+  /** Shows the chosen or else the most recent result, unless it is already shown. */
   public void show() {
-    Debrief now = drills.debrief();
+    Debrief now = earlier == null ? drills.debrief() : earlier;
     if (now == null ? shown != null : !now.equals(shown)) {
       shown = now;
       render();
       details.select(RESULT);
     }
+    Labels.showOrHide(
+        date,
+        i18n,
+        earlier == null || earlierDate.isEmpty()
+            ? null
+            : Text.of(CourseMsg.PLAYED_AT, earlierDate));
     // The list of drills may arrive after the debrief.
-    showNext();
+    showTools();
   }
 
   private void render() {
@@ -221,12 +252,7 @@ public final class DebriefView extends BorderPane {
             Lesson.of(debrief).stream()
                 .map(each -> createLessonView(each, debrief.drill()))
                 .toList());
-    again.show(i18n, DrillMsg.AGAIN, DrillMsg.AGAIN_MEANS, true);
-    boolean drawn = debrief.drill().isDrawn();
-    Labels.setShown(other, !wasOnCall());
-    other.show(
-        i18n, DrillMsg.OTHER, drawn ? DrillMsg.OTHER_MEANS : DrillMsg.OTHER_NOT_DRAWN, drawn);
-    showNext();
+    showTools();
   }
 
   private void showEvidence(Reasons reasons) {
@@ -272,29 +298,48 @@ public final class DebriefView extends BorderPane {
     }
   }
 
-  private void showNext() {
+  private void showTools() {
+    if (drills.isRunning()) {
+      again.show(i18n, DrillMsg.AGAIN, DrillMsg.START_RUNNING, false);
+      other.show(i18n, DrillMsg.OTHER, DrillMsg.START_RUNNING, false);
+      next.show(i18n, DrillMsg.NEXT, DrillMsg.START_RUNNING, false);
+      return;
+    }
+    again.show(i18n, DrillMsg.AGAIN, DrillMsg.AGAIN_MEANS, true);
+    boolean drawn = shown != null && shown.drill().isDrawn();
+    Labels.setShown(other, !wasOnCall());
+    other.show(
+        i18n, DrillMsg.OTHER, drawn ? DrillMsg.OTHER_MEANS : DrillMsg.OTHER_NOT_DRAWN, drawn);
     if (wasOnCall()) {
       next.show(i18n, OnCallMsg.NEXT, OnCallMsg.MEANS, true);
       return;
     }
-    boolean more = drills.next().isPresent();
+    Optional<String> name = drills.next().map(drill -> drill.title().in(i18n.language()));
     next.show(
-        i18n.text(DrillMsg.NEXT),
-        drills
-            .next()
-            .map(drill -> drill.title().in(i18n.language()))
-            .orElse(i18n.text(DrillMsg.NEXT_NONE)),
-        more);
+        i18n.text(DrillMsg.NEXT), name.orElse(i18n.text(DrillMsg.NEXT_NONE)), name.isPresent());
   }
 
   private boolean wasOnCall() {
-    Debrief last = drills.debrief();
-    return last != null && OnCall.hasDrawn(last.drill());
+    return shown != null && OnCall.hasDrawn(shown.drill());
+  }
+
+  private void repeat(boolean sameSeed) {
+    Debrief debrief = Objects.requireNonNull(shown);
+    // An earlier recording may hold a drill with rules that have been corrected since.
+    Drill drill =
+        earlier == null
+            ? debrief.drill()
+            : Achievements.of(drills).presentVersionOf(debrief.drill());
+    if (sameSeed) {
+      drills.start(drill, debrief.score().seed());
+    } else {
+      drills.start(drill);
+    }
   }
 
   private void startNext() {
     if (wasOnCall()) {
-      OnCall.start(drills);
+      OnCall.of(Objects.requireNonNull(shown).drill().needsTerminal()).startSuitable(drills);
     } else {
       drills.next().ifPresent(drill -> drills.start(drill));
     }

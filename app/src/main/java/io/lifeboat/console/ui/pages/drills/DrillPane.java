@@ -6,7 +6,9 @@ import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.play.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillHistory;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.form.DrillDraft;
 import io.lifeboat.console.application.training.form.DrillSaver;
@@ -17,6 +19,7 @@ import io.lifeboat.console.ui.kit.control.Foldable;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.pages.drills.course.DrillCatalogue;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -44,12 +47,14 @@ public final class DrillPane extends BorderPane implements Foldable {
   private final DrillSaver saver;
   private final Confirmation discard;
   private final I18n i18n;
+  private final HBox head;
   private final Map<Page, ToggleButton> buttons = new EnumMap<>(Page.class);
   private @Nullable DrillForm form;
   private Page page = Page.CATALOGUE;
   private boolean wasRunning;
   private boolean hadDebrief;
   private boolean hasOpenedEditor;
+  private boolean isInstructorLed;
 
   public enum Page {
     CATALOGUE,
@@ -66,7 +71,9 @@ public final class DrillPane extends BorderPane implements Foldable {
     this.drills = drills;
     setId("drill-pane");
     setMinSize(280, 150);
-    catalogue = new DrillCatalogue(drills, i18n, appearance);
+    catalogue =
+        new DrillCatalogue(
+            drills, i18n, appearance, () -> openPage(Page.EDITOR), this::showEarlier);
     drill = new DrillPanel(drills, i18n);
     debrief = new DebriefView(drills, i18n, appearance);
     this.i18n = i18n;
@@ -84,7 +91,7 @@ public final class DrillPane extends BorderPane implements Foldable {
       buttons.put(each, button);
       pages.getButtons().add(button);
     }
-    HBox head = Boxes.row("deck-header", pages);
+    head = Boxes.row("deck-header", pages);
     setTop(new VBox(head, discard));
     drills.setOnChange(this::show);
     openPage(Page.CATALOGUE);
@@ -96,10 +103,7 @@ public final class DrillPane extends BorderPane implements Foldable {
    * @param waiting the placeholder shown until a drill starts
    */
   public void setInstructorLed(MessageKey waiting) {
-    for (Page each : List.of(Page.CATALOGUE, Page.EDITOR)) {
-      ToggleButton button = Objects.requireNonNull(buttons.get(each));
-      Labels.setShown(button, false);
-    }
+    isInstructorLed = true;
     drill.setPlaceholder(waiting);
     debrief.setInstructorLed();
     openPage(Page.DRILL);
@@ -108,6 +112,19 @@ public final class DrillPane extends BorderPane implements Foldable {
   /** Makes the drill read-only in the instructor's window. */
   public void makeReadOnly() {
     drill.makeReadOnly();
+  }
+
+  public DrillCatalogue catalogue() {
+    return catalogue;
+  }
+
+  private void showEarlier(DrillHistory.Attempt attempt, Debrief found) {
+    // The user may have moved on while the recording was read.
+    if (page == Page.CATALOGUE) {
+      debrief.showEarlier(found, attempt.date());
+      openPage(Page.DEBRIEF);
+      Objects.requireNonNull(buttons.get(Page.CATALOGUE)).requestFocus();
+    }
   }
 
   public void openPage(Page wanted) {
@@ -192,7 +209,11 @@ public final class DrillPane extends BorderPane implements Foldable {
     if (discard.isVisible() && unsavedText().isEmpty()) {
       discard.close();
     }
-    Objects.requireNonNull(buttons.get(Page.DEBRIEF)).setDisable(!hasDebrief);
+    if (begins || ends) {
+      debrief.forgetEarlier();
+    }
+    buttons.forEach((each, button) -> Labels.setShown(button, hasTab(each)));
+    Labels.setShown(head, buttons.keySet().stream().filter(this::hasTab).count() > 1);
     if (begins && page != Page.DRILL) {
       openPage(Page.DRILL);
     } else if (ends && page == Page.DRILL) {
@@ -202,12 +223,22 @@ public final class DrillPane extends BorderPane implements Foldable {
     }
   }
 
+  private boolean hasTab(Page wanted) {
+    return wanted == page
+        || switch (wanted) {
+          case CATALOGUE -> !isInstructorLed;
+          case DRILL -> isInstructorLed || drills.status() != null;
+          case DEBRIEF -> debrief.hasDebrief();
+          case EDITOR -> hasOpenedEditor;
+        };
+  }
+
   @Override
   public List<Part> parts() {
     List<Part> parts = new ArrayList<>();
     buttons.forEach(
         (each, button) -> {
-          if (button.isVisible() && !button.isDisable()) {
+          if (hasTab(each) || (each == Page.EDITOR && !isInstructorLed)) {
             showPage(each);
             parts.add(new Part(button.getText(), content(each), () -> openPage(each)));
           }

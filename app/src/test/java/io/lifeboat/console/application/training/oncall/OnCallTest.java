@@ -175,6 +175,7 @@ class OnCallTest {
   }
 
   private static DrillHistory.Attempt attempt(String drill, boolean passed) {
-    return new DrillHistory.Attempt("", drill, 1, 50, 50, "done", null, null, null, "Ada", passed);
+    return new DrillHistory.Attempt(
+        "", drill, 1, 50, 50, "done", null, null, null, "Ada", passed, null);
   }
 }

@@ -45,10 +45,13 @@ public record DrillResult(
 
   /** The start in local time, to the minute; empty when it is not known. */
   public String date() {
-    return startedAt == null
-        ? ""
-        : DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT)
-            .format(startedAt.atZone(ZoneId.systemDefault()));
+    return startedAt == null ? "" : formatDate(startedAt);
+  }
+
+  /** In local time, to the minute. */
+  public static String formatDate(Instant time) {
+    return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT)
+        .format(time.atZone(ZoneId.systemDefault()));
   }
 
   /** The fields for JSON. Times are in seconds, or null for events that did not happen. */

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill.file;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.text.CommandMsg;
@@ -31,6 +32,13 @@ public final class DrillCluster {
   /** What this machine lacks for the drill with this seed; empty if it can be played. */
   public static Optional<Text> findObstacle(Drill drill, long seed) {
     return missingProgram(drill).or(() -> unavailableFault(drill, seed));
+  }
+
+  /** Why the engine cannot run on this machine, and what to do; empty if it can. It may block. */
+  public static Optional<Text> missingEngine(EngineKind engine) {
+    return CommandSupport.of(engine)
+        .unavailableReason()
+        .map(reason -> Text.of(CommandMsg.NOT_AVAILABLE, Phrases.toText(reason)));
   }
 
   /** An upgrade needs a second program, with any seed. */

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.play;
 
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.command.ScenarioCompatibility;
@@ -19,7 +20,9 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -51,6 +54,8 @@ public final class DrillController {
   private @Nullable DrillSession session;
   private volatile boolean inTerminal;
   private @Nullable Debrief debrief;
+  private DrillHistory.@Nullable Attempt debriefed;
+  private DebriefArchive archive = DebriefArchive.EMPTY;
   private @Nullable PlayableDrill remote;
   private @Nullable Text note;
   private String name = "";
@@ -73,6 +78,11 @@ public final class DrillController {
 
     /** Replaces the drill's cluster with the user's own. */
     default void leave() {}
+
+    /** Why this machine cannot run the engine, and what to do; empty if it can. It may block. */
+    default Optional<Text> unavailableReason(EngineKind engine) {
+      return DrillCluster.missingEngine(engine);
+    }
   }
 
   /**
@@ -121,9 +131,18 @@ public final class DrillController {
    * A drill in the list.
    *
    * @param own whether the user wrote it
-   * @param best the user's best score, from 0 to 100; null without one
+   * @param obstacle the program that this machine lacks for it, or null
    */
-  public record ListEntry(Drill drill, boolean own, @Nullable Integer best, boolean isPassed) {}
+  public record ListEntry(Drill drill, boolean own, @Nullable Text obstacle, CaseResults results) {
+    public boolean isPassed() {
+      return results.isPassed();
+    }
+
+    /** Whether it is not passed yet, and can run here. */
+    public boolean isDue() {
+      return !isPassed() && obstacle == null;
+    }
+  }
 
   public UnsavedDrill unsaved() {
     return unsaved;
@@ -167,10 +186,11 @@ public final class DrillController {
         () -> {
           history.claim(user);
           DrillHistory.LoadResult read = history.load();
+          Map<EngineKind, Optional<Text>> engines = new EnumMap<>(EngineKind.class);
           List<ListEntry> found = new ArrayList<>();
           BuiltInDrills.ALL.forEach(
-              each -> found.add(new ListEntry(BuiltInDrills.load(each), false, null, false)));
-          files.all().forEach(each -> found.add(new ListEntry(each, true, null, false)));
+              each -> found.add(createEntry(BuiltInDrills.load(each), false, engines)));
+          files.all().forEach(each -> found.add(createEntry(each, true, engines)));
           uiThread.execute(
               () -> {
                 everyone = read;
@@ -181,27 +201,54 @@ public final class DrillController {
         });
   }
 
+  /** Reads only the history again, to which other processes add too. */
+  public void reloadResults() {
+    background.execute(
+        () -> {
+          DrillHistory.LoadResult read = history.load();
+          uiThread.execute(
+              () -> {
+                // A reading that overlapped the end of a drill must not take its result away.
+                if (read.done().size() > everyone.done().size()) {
+                  everyone = read;
+                  followName();
+                  onChange.run();
+                }
+              });
+        });
+  }
+
   /** Takes the progress from the results of the current name. */
   private void followName() {
     done = everyone.of(name);
-    offers = offers.stream().map(each -> createEntry(each.drill(), each.own(), done)).toList();
+    offers =
+        offers.stream()
+            .map(
+                each ->
+                    new ListEntry(
+                        each.drill(), each.own(), each.obstacle(), resultsOf(each.drill())))
+            .toList();
   }
 
-  private static ListEntry createEntry(Drill drill, boolean own, DrillHistory.LoadResult read) {
-    List<DrillHistory.Attempt> attempts =
-        read.done().stream()
-            .filter(each -> drill.wasPlayedAs(each.drill()) && each.wasCompleted())
-            .toList();
-    return new ListEntry(
-        drill,
-        own,
-        attempts.stream()
-            .max(
-                Comparator.comparing(DrillHistory.Attempt::wasPassed)
-                    .thenComparingInt(DrillHistory.Attempt::percent))
-            .map(DrillHistory.Attempt::percent)
-            .orElse(null),
-        attempts.stream().anyMatch(DrillHistory.Attempt::wasPassed));
+  private ListEntry createEntry(Drill drill, boolean own, Map<EngineKind, Optional<Text>> engines) {
+    Optional<Text> obstacle =
+        engines
+            .computeIfAbsent(drill.initialCluster().engine(), opener::unavailableReason)
+            .or(() -> DrillCluster.missingProgram(drill));
+    return new ListEntry(drill, own, obstacle.orElse(null), CaseResults.NONE);
+  }
+
+  /** The attempts of the current name at this drill. */
+  public CaseResults resultsOf(Drill drill) {
+    return CaseResults.of(drill, done.done());
+  }
+
+  /** Why the course's drills in a terminal cannot run on this machine; empty if they can. */
+  public Optional<Text> terminalObstacle() {
+    return offers.stream()
+        .filter(each -> each.drill().needsTerminal())
+        .findFirst()
+        .flatMap(each -> Optional.ofNullable(each.obstacle()));
   }
 
   /** The drills, once they were read. */
@@ -376,26 +423,22 @@ public final class DrillController {
   }
 
   /**
-   * The first drill in the list that is not passed. The open drill is skipped, because its debrief
-   * has a separate button to repeat it.
+   * The first drill in the list that is not passed and can run here. After a drill in a terminal,
+   * the others of that kind come first. The open drill is skipped, because its debrief has a
+   * separate button to repeat it.
    */
   public Optional<Drill> next() {
     DrillSession open = session;
     return offers.stream()
-        .filter(offer -> !offer.isPassed())
+        .filter(ListEntry::isDue)
         .map(ListEntry::drill)
-        .filter(drill -> drill.needsTerminal() == inTerminal)
         .filter(drill -> open == null || !drill.id().equals(open.drill().id()))
-        .findFirst();
+        .min(Comparator.comparing(drill -> inTerminal && !drill.needsTerminal()));
   }
 
-  /** Whether the list shows the drills for a terminal. It follows the last drill that started. */
+  /** Whether the last drill that started is solved in a terminal. */
   public boolean isInTerminal() {
     return inTerminal;
-  }
-
-  public void setInTerminal(boolean on) {
-    inTerminal = on;
   }
 
   // During a drill
@@ -475,6 +518,7 @@ public final class DrillController {
   /** Shows the debrief that the other console has sent. */
   public void show(Debrief sent) {
     debrief = sent;
+    debriefed = null;
     onChange.run();
   }
 
@@ -483,6 +527,26 @@ public final class DrillController {
   /** The debrief of the last drill; null when there is none. */
   public @Nullable Debrief debrief() {
     return debrief;
+  }
+
+  public void useArchive(DebriefArchive recorded) {
+    archive = recorded;
+  }
+
+  /** Looks for the debrief of an attempt, and answers on the window's thread. */
+  public void findDebrief(DrillHistory.Attempt attempt, Consumer<DebriefArchive.Result> answer) {
+    // The recording of the last drill may be turned off, or not be written to its end yet.
+    if (debrief != null && attempt.equals(debriefed)) {
+      answer.accept(new DebriefArchive.Found(debrief));
+      return;
+    }
+    DebriefArchive recorded = archive;
+    List<DrillHistory.Attempt> all = everyone.done();
+    background.execute(
+        () -> {
+          DebriefArchive.Result result = recorded.find(attempt, all);
+          uiThread.execute(() -> answer.accept(result));
+        });
   }
 
   /** Called on the drill's thread after every change. Handles the end of the drill only once. */
@@ -516,7 +580,10 @@ public final class DrillController {
     // The next person may have typed their name while the drill ran.
     String player = recordedName.isEmpty() ? name : recordedName;
     String user = confirmedName;
-    DrillHistory.Attempt one = DrillHistory.Attempt.of(looked.score(), clock.instant(), player);
+    boolean tookHint = looked.tasks().stream().anyMatch(task -> task.hints() > 0);
+    DrillHistory.Attempt one =
+        DrillHistory.Attempt.of(looked.score(), tookHint, clock.instant(), player);
+    debriefed = one;
     background.execute(
         () -> {
           try {

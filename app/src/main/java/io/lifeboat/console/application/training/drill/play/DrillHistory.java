@@ -4,6 +4,7 @@ import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.RejectedFile;
 import io.lifeboat.cluster.text.TextFile;
+import io.lifeboat.console.application.training.drill.debrief.DrillResult;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.trainee.TraineeName;
@@ -15,10 +16,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -71,6 +74,7 @@ public final class DrillHistory {
    * @param end why it ended, such as "done"
    * @param name the name of the trainee, or null
    * @param passed null in the lines of versions without a pass mark
+   * @param helped whether the trainee took a hint or paused the clock; null in lines up to 1.1.0
    */
   public record Attempt(
       String at,
@@ -83,9 +87,10 @@ public final class DrillHistory {
       @Nullable Double diagnoseSeconds,
       @Nullable Double restoreSeconds,
       @Nullable String name,
-      @Nullable Boolean passed) {
+      @Nullable Boolean passed,
+      @Nullable Boolean helped) {
 
-    static Attempt of(DrillScore score, Instant at, @Nullable String name) {
+    static Attempt of(DrillScore score, boolean tookHint, Instant at, @Nullable String name) {
       return new Attempt(
           at.toString(),
           score.drill(),
@@ -97,7 +102,8 @@ public final class DrillHistory {
           seconds(score.times().diagnoseMicros()),
           seconds(score.times().restoreMicros()),
           name == null || name.isBlank() ? null : TraineeName.clean(name),
-          score.passed());
+          score.passed(),
+          tookHint || score.times().pausedMicros() > 0);
     }
 
     private static @Nullable Double seconds(@Nullable Long micros) {
@@ -111,6 +117,21 @@ public final class DrillHistory {
 
     public boolean wasPassed() {
       return passed == null ? wasCompleted() && percent() >= Drill.USUAL_PASS_PERCENT : passed;
+    }
+
+    /** Empty if the line was edited and holds no time. */
+    public Optional<Instant> endedAt() {
+      try {
+        return Optional.of(Instant.parse(at));
+      } catch (DateTimeParseException e) {
+        log.debug("An attempt has no time", e);
+        return Optional.empty();
+      }
+    }
+
+    /** The end in local time, to the minute; empty when it is not known. */
+    public String date() {
+      return endedAt().map(DrillResult::formatDate).orElse("");
     }
 
     /** The score from 0 to 100. */
@@ -304,6 +325,7 @@ public final class DrillHistory {
         return null;
       }
       fields.putIfAbsent("passed", fields.nullNode());
+      fields.putIfAbsent("helped", fields.nullNode());
       Attempt done = READER.readValue(fields);
       boolean isValid =
           done != null

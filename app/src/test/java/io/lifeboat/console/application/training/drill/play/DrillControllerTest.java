@@ -73,7 +73,7 @@ class DrillControllerTest {
     work();
     assertThat(drills.entries()).hasSize(BuiltInDrills.ALL.size() + 1);
     assertThat(drills.entries().getLast().own()).isTrue();
-    assertThat(drills.entries().getFirst().best()).isNull();
+    assertThat(drills.entries().getFirst().results().best()).isEmpty();
     drills.start(drills.entries().getLast().drill(), 9);
     drills.choose(BlindDrill.drill(), 4);
     assertThat(opened).containsExactly("mine 9", "blind 4");
@@ -94,7 +94,8 @@ class DrillControllerTest {
                 null,
                 null,
                 "Ada",
-                true));
+                true,
+                null));
     drills.refresh();
     work();
     assertThat(drills.entries())
@@ -106,7 +107,7 @@ class DrillControllerTest {
   @Test
   void firstUserKeepsResultsWithoutName() throws Exception {
     DrillHistory history = new DrillHistory(directory.resolve("drills.jsonl"));
-    history.add(DrillHistory.Attempt.of(DrillRun.model().score(), Instant.EPOCH, null));
+    history.add(DrillHistory.Attempt.of(DrillRun.model().score(), false, Instant.EPOCH, null));
     drills.refresh();
     work();
     for (String typed : List.of("A", "Ad", "Ada")) {
@@ -117,9 +118,9 @@ class DrillControllerTest {
     work();
 
     drills.setName("Bo");
-    assertThat(drills.entries().getFirst().best()).isNull();
+    assertThat(drills.entries().getFirst().results().best()).isEmpty();
     assertThat(drills.next().orElseThrow().id()).isEqualTo("the-leader-dies");
-    history.add(DrillHistory.Attempt.of(DrillRun.model().score(), Instant.EPOCH, "Bo"));
+    history.add(DrillHistory.Attempt.of(DrillRun.model().score(), false, Instant.EPOCH, "Bo"));
     drills.confirmName();
     work();
 
@@ -172,7 +173,7 @@ class DrillControllerTest {
     }
     assertThat(drills.debrief().score().end()).isEqualTo(DrillEnd.GIVEN_UP);
     assertThat(drills.results().done().getFirst().name()).isEqualTo("Ada");
-    assertThat(drills.entries().getFirst().best()).as("ended early").isNull();
+    assertThat(drills.entries().getFirst().results().best()).as("ended early").isEmpty();
     assertThat(drills.entries().getFirst().isPassed()).isFalse();
     drills.repeat(true);
     assertThat(opened).containsExactly("the-leader-dies 7");

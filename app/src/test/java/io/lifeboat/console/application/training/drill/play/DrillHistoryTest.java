@@ -29,7 +29,7 @@ class DrillHistoryTest {
   }
 
   private static DrillHistory.Attempt done(String name) {
-    return DrillHistory.Attempt.of(DrillRun.model().score(), Instant.ofEpochSecond(7), name);
+    return DrillHistory.Attempt.of(DrillRun.model().score(), false, Instant.ofEpochSecond(7), name);
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.pages.drills;
+package io.lifeboat.console.ui.pages.drills.course;
 
 import static io.lifeboat.console.ui.kit.theme.Pixels.snap;
 
