@@ -10,4 +10,21 @@
   <artifactId>assets</artifactId>
   <name>Lifeboat: assets</name>
   <description>Resources only: fonts, icons, themes, messages, scenarios, policies, licences. No code.</description>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The window's help shows this page of the manual. -->
+      <resource>
+        <directory>../docs/teaching</directory>
+        <targetPath>io/lifeboat/assets/primer</targetPath>
+        <includes>
+          <include>raft-primer*.md</include>
+          <include>*.svg</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

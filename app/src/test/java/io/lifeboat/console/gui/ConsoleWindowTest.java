@@ -120,7 +120,7 @@ class ConsoleWindowTest extends GuiTest {
   void singleKeyFaultsRequirePresentationMode() {
     press(KeyCode.DIGIT2);
     press(KeyCode.K);
-    await("why not", () -> textOf("message").contains("works only in presentation mode"));
+    await("the primer", () -> isThere("primer"));
     assertThat(cluster.asked()).isEmpty();
 
     press(KeyCode.SHORTCUT, KeyCode.P);

@@ -307,7 +307,7 @@ class FaultsPanelTest extends GuiTest {
     click("ledger-heal-all");
     await("healed", () -> cluster.asked().contains(new HealAll("end of class")));
     await("unlocked by itself", () -> cluster.asked().contains(new RearmFaults()));
-    await("nothing is locked", () -> !isThere("ledger-blocked") && !state().areFaultsLocked());
+    await("nothing is locked", () -> !isThere("ledger-locked") && !state().areFaultsLocked());
   }
 
   @Test

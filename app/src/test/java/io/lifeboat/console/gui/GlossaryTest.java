@@ -28,6 +28,7 @@ class GlossaryTest extends GuiTest {
   @Test
   void helpOpensOnCurrentViewAndSearchesByPrefix() throws Exception {
     press(KeyCode.F1);
+    click("show-help-glossary");
     await("what the ring shows", () -> textOf("glossary-name").equals("Cluster"));
     assertThat(textOf("glossary-meaning")).contains("ring");
     shot("glossary-en");

@@ -225,7 +225,7 @@ class RecordingWindowTest extends GuiTest {
       if (byEscape) {
         press(KeyCode.F1);
         press(KeyCode.ESCAPE);
-        assertThat(onFx(recording::isShowing)).as("Escape closes the glossary first").isTrue();
+        assertThat(onFx(recording::isShowing)).as("Escape closes the help first").isTrue();
         press(KeyCode.ESCAPE);
       } else {
         click("back-to-live");

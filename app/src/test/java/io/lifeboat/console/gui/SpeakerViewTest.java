@@ -237,10 +237,10 @@ class SpeakerViewTest extends GuiTest {
     await("the keys closed", () -> !isThere("help") && !isThere("stage-chooser"));
 
     press(KeyCode.F1);
-    assertOnlyViewShows("glossary", language);
+    assertOnlyViewShows("primer", language);
     giveFocus(onStage);
     press(KeyCode.ESCAPE);
-    await("the glossary closed", () -> !isThere("glossary") && !isThere("stage-chooser"));
+    await("the primer closed", () -> !isThere("primer") && !isThere("stage-chooser"));
 
     press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette in the view", () -> isInView("palette"));

@@ -20,6 +20,7 @@ import io.lifeboat.console.ui.kit.keys.ShellCommand;
 import io.lifeboat.console.ui.kit.keys.WindowKeyHandler;
 import io.lifeboat.console.ui.pages.cluster.ClusterPage;
 import io.lifeboat.console.ui.pages.recordings.RecordingsView;
+import io.lifeboat.console.ui.shell.help.HelpView;
 import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
 import io.lifeboat.console.ui.shell.status.HealingController;
 import io.lifeboat.console.ui.stage.Presentation;
@@ -77,6 +78,7 @@ final class CommandDispatcher {
         new WindowKeyHandler(
             context.display(),
             parts.overlays.palette()::isOpen,
+            parts.overlays::isHelpShown,
             parts.overlays.tour()::handleEnterKey,
             this::run,
             this::injectByKey,
@@ -146,12 +148,12 @@ final class CommandDispatcher {
         parts.panels.registry().select(Dock.EVENTS);
         parts.panels.dock().events().focusFilter();
       }
-      case HELP -> parts.overlays.toggleHelp();
-      case GLOSSARY -> parts.overlays.toggleGlossary();
+      case HELP -> parts.overlays.toggleHelp(HelpView.Tab.KEYS);
+      case GLOSSARY -> parts.overlays.toggleHelp(HelpView.Tab.PRIMER);
       case TOUR -> startTour();
       case PALETTE -> {
         if (stage.presentation.requireFreeStage()) {
-          parts.overlays.palette().open();
+          parts.overlays.openPalette();
         }
       }
       case HEAL_ALL -> {
@@ -227,7 +229,7 @@ final class CommandDispatcher {
   }
 
   /** Injects the fault bound to a single key, if the user has enabled such keys. */
-  void injectByKey(Command command) {
+  private void injectByKey(Command command) {
     if (!context.display().presentingProperty().get()) {
       showMessage(context.i18n().text(UiMsg.SINGLE_KEY_OFF, Actions.name(command)));
     } else if (stage.presentation.requireFreeStage()) {

@@ -43,7 +43,10 @@ import io.lifeboat.console.ui.shell.frame.Screens;
 import io.lifeboat.console.ui.shell.frame.WindowLayout;
 import io.lifeboat.console.ui.shell.frame.WindowScene;
 import io.lifeboat.console.ui.shell.frame.WorkspaceLayout;
+import io.lifeboat.console.ui.shell.glossary.ShowMeOffer;
+import io.lifeboat.console.ui.shell.help.HelpView;
 import io.lifeboat.console.ui.shell.palette.FaultEntries;
+import io.lifeboat.console.ui.shell.palette.HelpEntries;
 import io.lifeboat.console.ui.shell.palette.PaletteEntries;
 import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
 import io.lifeboat.console.ui.shell.status.HealingController;
@@ -155,18 +158,25 @@ public final class ConsoleWindow implements Navigator {
             appearance);
     RoleMarks.apply(role, status, rail, body, i18n);
     presentation = new Presentation(context, root, body, cluster.recentFacts(), this::showMessage);
+    ShowMeOffer showMe =
+        new ShowMeOffer(
+            i18n,
+            Optional.ofNullable(role.otherClusters())
+                .map(WindowRole.OtherClusters::demonstrate)
+                .orElse(null));
+    HelpView help = new HelpView(context, showMe, body, panels.registry()::describe);
     overlays =
         new Overlays(
             root,
             body,
-            i18n,
+            context,
             message,
-            panels.registry()::describe,
-            paletteEntries(alarms)::entries,
+            help,
+            paletteEntries(alarms, new HelpEntries(i18n, help, showMe))::entries,
             () -> panels.registry().parts(display.shown()),
             new TourHost(this::openForTour, presentation::isReplaying, actions::submitStep));
     stageMenu = new StageMenu(context, overlays, services.files(), role.otherClusters());
-    panels.dock().events().setOnGlossaryLookup(overlays.glossary()::open);
+    panels.dock().events().setOnGlossaryLookup(help::openTerm);
     panels.drills().ifPresent(this::connectDrills);
     classBanner =
         Optional.ofNullable(setup.classroom()).map(it -> new ClassBanner(it.trainee(), i18n));
@@ -215,17 +225,16 @@ public final class ConsoleWindow implements Navigator {
     overlays.repeatOnCover(banner.text());
   }
 
-  private PaletteEntries paletteEntries(AlarmActions alarms) {
+  private PaletteEntries paletteEntries(AlarmActions alarms, HelpEntries help) {
     FaultEntries faults =
         new FaultEntries(context, panels.side()::openFaultForm, panels.side()::showLedger);
     return new PaletteEntries(
         context,
         command -> commands.offers(command),
         this::run,
-        command -> commands.injectByKey(command),
         healing,
+        () -> help.withPages(panels.registry().paletteEntries()),
         List.of(
-            panels.registry()::paletteEntries,
             () -> role.canInjectFaults() ? faults.entries() : List.of(),
             panels::shortcuts,
             () -> stageMenu.entries(),
@@ -324,6 +333,9 @@ public final class ConsoleWindow implements Navigator {
    * @param reopen opens a demonstration on a new cluster
    */
   public void startDemo(Demo demo, Consumer<Optional<Demo>> afterwards, Consumer<Demo> reopen) {
+    if (demo.mode() == Demo.Mode.SHOW_ME) {
+      body.keepWindowed();
+    }
     presentation.startDemo(demo, DrillController.randomSeed(), reopen);
     Talk talk = presentation.talk().orElseThrow();
     stageMenu.setOnDemonstrate(reopen);
@@ -345,7 +357,7 @@ public final class ConsoleWindow implements Navigator {
       Consumer<Optional<Demo>> afterwards,
       Consumer<Demo> reopen,
       Function<StageLink, SpeakerWindow> connect) {
-    body.leaveScreenToSpeaker();
+    body.keepWindowed();
     startDemo(demo, afterwards, reopen);
     // The speaker's first picture of this stage must have its figures and its caption.
     drawNow();
@@ -516,6 +528,7 @@ public final class ConsoleWindow implements Navigator {
     commands.onDrawn();
     footer.show(display.latest());
     overlays.tour().show(display.latest());
+    display.lockReasonProperty().set(healing.isHealing() ? null : display.latest().lockReason());
     overlays.palette().showLock(display.latest().areFaultsLocked());
     rail.show(panels.pagesInUse(display.latest()));
     policies.ifPresent(PolicyController::recordActivePolicy);

@@ -2,18 +2,18 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.training.instructor.ExerciseStatus;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Foldable;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
-import io.lifeboat.console.ui.kit.keys.HelpView;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import io.lifeboat.console.ui.pages.drills.TeamBar;
 import io.lifeboat.console.ui.shell.frame.MessageLine;
 import io.lifeboat.console.ui.shell.frame.OverlayLayer;
-import io.lifeboat.console.ui.shell.glossary.GlossaryView;
+import io.lifeboat.console.ui.shell.help.HelpView;
 import io.lifeboat.console.ui.shell.palette.PaletteView;
 import io.lifeboat.console.ui.shell.tour.TourHost;
 import io.lifeboat.console.ui.shell.tour.TourView;
@@ -28,12 +28,12 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** The window's overlays: messages, tour, palette, help and glossary. */
+/** The window's overlays: messages, tour, palette and help. */
 final class Overlays {
   private final MessageLine message;
   private final PaletteView palette;
   private final HelpView help;
-  private final GlossaryView glossary;
+
   private final OverlayLayer layer;
   private final TourView tour;
   private final BlockingOverlay holdOverlay;
@@ -45,25 +45,25 @@ final class Overlays {
   /**
    * Creates the overlays, all closed.
    *
-   * @param body the content whose terms the glossary explains
-   * @param about the glossary's descriptions of the visible panels
    * @param entries the palette entries
    * @param panels the panels, whose buttons the palette finds
    */
   Overlays(
       Node root,
       WindowBody body,
-      I18n i18n,
+      ViewContext context,
       MessageLine message,
-      Supplier<List<GlossaryView.PanelDescription>> about,
+      HelpView help,
       Supplier<List<PaletteEntry>> entries,
       Supplier<List<Foldable.Part>> panels,
       TourHost tourHost) {
+    I18n i18n = context.i18n();
     this.message = message;
+    this.help = help;
     form.setVisible(false);
     palette =
         new PaletteView(
-            i18n,
+            context,
             entries,
             () -> {
               // An open form disables everything behind it.
@@ -74,9 +74,8 @@ final class Overlays {
               parts.add(new Foldable.Part("", body, () -> {}));
               return parts;
             });
-    help = new HelpView(i18n);
-    glossary = new GlossaryView(i18n, body, about);
-    layer = new OverlayLayer(message, List.of(form, palette, help, glossary));
+
+    layer = new OverlayLayer(message, List.of(form, palette, help));
     // The keyboard cannot leave an open form. From the speaker's view, it must not dim the stage.
     body.disableProperty().bind(form.visibleProperty().and(layer.isInView().not()));
     tour = new TourView(i18n, tourHost, () -> tourSeen = true);
@@ -111,8 +110,12 @@ final class Overlays {
     return palette;
   }
 
-  GlossaryView glossary() {
-    return glossary;
+  /** Closes the help first, which would cover what an entry opens. */
+  void openPalette() {
+    if (help.isVisible()) {
+      help.close();
+    }
+    palette.open();
   }
 
   TourView tour() {
@@ -153,24 +156,18 @@ final class Overlays {
     return help.isVisible();
   }
 
-  void toggleHelp() {
-    help.setVisible(!help.isVisible());
-  }
-
-  void toggleGlossary() {
-    if (glossary.isVisible()) {
-      glossary.close();
+  void toggleHelp(HelpView.Tab tab) {
+    if (help.isShowing(tab)) {
+      help.close();
     } else {
-      glossary.open();
+      help.open(tab);
     }
   }
 
   /** Closes the overlay that the user opened last; false when none is open. */
   boolean close() {
-    if (glossary.isVisible()) {
-      glossary.close();
-    } else if (help.isVisible()) {
-      help.setVisible(false);
+    if (help.isVisible()) {
+      help.close();
     } else if (form.isVisible()) {
       form.setVisible(false);
     } else if (tour.takesEscape()) {

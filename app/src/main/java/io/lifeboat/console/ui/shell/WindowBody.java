@@ -120,7 +120,7 @@ final class WindowBody extends BorderPane implements PresentationHost {
   }
 
   /** Stops the stage from filling the screen by itself. */
-  void leaveScreenToSpeaker() {
+  void keepWindowed() {
     takesScreen = false;
   }
 

@@ -47,7 +47,9 @@ final class ClosingCard extends VBox {
     Labels.setTroubled(writes, figures.lost() > 0);
     Text measured = Text.of(PresentMsg.CLOSING_MEASURED, figures.written(), figures.clusters());
     String line =
-        i18n.text(demo.isAuto() ? PresentMsg.CLOSING_AUTO : PresentMsg.CLOSING_LINE, measured);
+        i18n.text(
+            demo.mode() == Demo.Mode.BOOTH ? PresentMsg.CLOSING_AUTO : PresentMsg.CLOSING_LINE,
+            measured);
     getChildren()
         .setAll(
             Labels.withId(Labels.of(demo.title().in(i18n.language())), "closing-title"),

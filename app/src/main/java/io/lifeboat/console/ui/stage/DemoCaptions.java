@@ -30,7 +30,7 @@ final class DemoCaptions {
         + (talk.hasJustChangedCluster() ? i18n.text(PresentMsg.DEMO_NEW_CLUSTER) : "")
         + describePlayback(run, pictures, i18n)
         + (run.isPaused() && demo.isAuto() ? i18n.text(PresentMsg.DEMO_PAUSED) : "")
-        + (run.number() == 1
+        + (run.number() == 1 && demo.mode() != Demo.Mode.SHOW_ME
             ? i18n.text(demo.isAuto() ? PresentMsg.DEMO_KEYS_AUTO : PresentMsg.DEMO_KEYS)
             : "");
   }

@@ -43,6 +43,7 @@ public final class Presentation {
   private final StagePictures pictures;
   private final TitleCard title;
   private final ClosingCard card;
+  private final ShowMeBar showMe;
   private final Region black = new Region();
   private final LaserPointer laser;
   private final SlowReplay replay;
@@ -72,6 +73,9 @@ public final class Presentation {
     caption = new CaptionBar(i18n);
     title = new TitleCard(i18n);
     card = new ClosingCard(i18n);
+    showMe =
+        new ShowMeBar(
+            i18n, this::togglePause, () -> step(1), () -> display.presentingProperty().set(false));
     black.setId("black-stage");
     black.setVisible(false);
     laser = new LaserPointer(root);
@@ -89,9 +93,9 @@ public final class Presentation {
     return List.of(black, laser);
   }
 
-  /** The cards before and after a demonstration, which cover the window. */
+  /** The cards before and after a demonstration, which cover the window, and the bar on them. */
   public List<Node> cards() {
-    return List.of(title, card);
+    return List.of(title, card, showMe);
   }
 
   /** The demonstration on the stage; empty for the free stage. */
@@ -128,7 +132,7 @@ public final class Presentation {
     host.setPresenting(on);
     laser.enabledProperty().set(false);
     asksAudience = false;
-    Stream.of(title, card, black).forEach(cover -> cover.setVisible(false));
+    Stream.of(title, card, black, showMe).forEach(cover -> cover.setVisible(false));
     host.stage().setBottom(on ? caption : null);
     if (on) {
       pictures.select(StagePicture.RING);
@@ -137,6 +141,7 @@ public final class Presentation {
       talk = null;
       display.overrideShownState(null);
       host.stage().setRight(null);
+      host.stage().setTop(null);
       pictures.setInteractive(true);
     }
   }
@@ -349,6 +354,10 @@ public final class Presentation {
   public void startDemo(Demo wanted, long seed, Consumer<Demo> reopen) {
     talk = new Talk(wanted, seed, facts, reopen);
     display.presentingProperty().set(true);
+    if (wanted.mode() == Demo.Mode.SHOW_ME) {
+      showMe.setVisible(true);
+      host.stage().setTop(showMe.createSpacer());
+    }
     advanceDemo(System.nanoTime());
   }
 
@@ -367,6 +376,9 @@ public final class Presentation {
     card.setVisible(phase == Talk.Phase.CLOSING);
     if (card.isVisible()) {
       card.show(running);
+    }
+    if (showMe.isVisible()) {
+      showMe.show(running);
     }
     if (isScripted() && running.run().part().show() != pictures.picture()) {
       pictures.select(running.run().part().show());

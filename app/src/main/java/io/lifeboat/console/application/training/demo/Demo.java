@@ -3,10 +3,13 @@ package io.lifeboat.console.application.training.demo;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.text.BilingualText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param minutes the approximate duration if it advances by itself
  * @param cluster creates the configuration of its cluster from a seed
- * @param isAuto whether it advances by itself and starts over, instead of waiting for the clicker
  * @param start where the talk starts or goes on
  */
 public record Demo(
@@ -23,7 +25,7 @@ public record Demo(
     int minutes,
     List<Part> parts,
     LongFunction<ClusterConfig> cluster,
-    boolean isAuto,
+    Mode mode,
     TalkPosition start) {
 
   /** The placeholders of a caption. Their values follow the cluster while it is shown. */
@@ -34,16 +36,50 @@ public record Demo(
   public static final String DAMAGED = "{damaged}";
   static final List<String> PLACEHOLDERS = List.of(LEADER, TERM, LOST, DAMAGED);
 
+  /** Who it is shown to, and so what moves it on. */
+  public enum Mode {
+    /** It waits for a speaker's clicker. */
+    TALK,
+    /** It advances by itself, and starts over. */
+    BOOTH,
+    /** It advances by itself, once, for a user who has asked to see a subject. */
+    SHOW_ME
+  }
+
   public Demo {
     parts = List.copyOf(parts);
   }
 
+  /** Whether it advances by itself, instead of waiting for the clicker. */
+  public boolean isAuto() {
+    return mode != Mode.TALK;
+  }
+
   public Demo withAuto(boolean auto) {
-    return new Demo(id, title, minutes, parts, cluster, auto, start);
+    return new Demo(id, title, minutes, parts, cluster, auto ? Mode.BOOTH : Mode.TALK, start);
   }
 
   public Demo at(TalkPosition position) {
-    return new Demo(id, title, minutes, parts, cluster, isAuto, position);
+    return new Demo(id, title, minutes, parts, cluster, mode, position);
+  }
+
+  /**
+   * Some of its parts under another title, to be shown once and without a title card.
+   *
+   * @param first counted from 1; the first part of all, or that of a chapter with a setup
+   */
+  Demo excerpt(BilingualText name, int first, int last) {
+    List<Part> shown = new ArrayList<>(parts.subList(first - 1, last));
+    if (first > 1) {
+      shown.set(0, part(first).withSetup());
+    }
+    return new Demo(id, name, minutesOf(shown), shown, cluster, Mode.SHOW_ME, start).from(1);
+  }
+
+  /** About how long these parts take if they advance by themselves. */
+  static int minutesOf(List<Part> parts) {
+    long ms = parts.stream().mapToLong(part -> part.lastStepMs() + part.restMs()).sum();
+    return (int) Math.max(1, Math.round(ms / 60_000.0));
   }
 
   /** The same talk from a part, counted from 1; 0 is the title card. */
@@ -109,6 +145,25 @@ public record Demo(
 
     public boolean says(String placeholder) {
       return say.english().contains(placeholder) || say.chinese().contains(placeholder);
+    }
+
+    /** This part as the first on its cluster: the setup of its chapter comes before its steps. */
+    Part withSetup() {
+      List<Step> setup = Objects.requireNonNull(Objects.requireNonNull(chapter).setup());
+      List<Step> all = Stream.concat(setup.stream(), steps.stream()).toList();
+      return new Part(
+          say,
+          show,
+          all,
+          until,
+          atMostMs,
+          restMs,
+          again,
+          inRealTime,
+          notes,
+          chapter,
+          figure,
+          lesson);
     }
 
     public long lastStepMs() {

@@ -137,11 +137,10 @@ public final class DemoParser {
                     part.place(LESSON), FileError.TOO_MANY_LESSONS.of(TalkLesson.MAX_COUNT)));
     List<Part> parts =
         written.stream().map(part -> readPart(part, nodes, !teaching.isEmpty())).toList();
-    long ms = parts.stream().mapToLong(part -> part.lastStepMs() + part.restMs()).sum();
     return new Demo(
         file.has(ID) ? file.text(ID) : mistakes.file(),
         BilingualText.read(file, TITLE),
-        (int) file.wholeNumberOr(MINUTES, Math.max(1, Math.round(ms / 60_000.0))),
+        (int) file.wholeNumberOr(MINUTES, Demo.minutesOf(parts)),
         parts,
         seed ->
             ClusterConfig.defaults(seed)
@@ -150,7 +149,7 @@ public final class DemoParser {
                 .withTolerance(ToleranceLevel.MEDIUM)
                 .withPolicy(
                     BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA)),
-        false,
+        Demo.Mode.TALK,
         TalkPosition.TITLE);
   }
 

@@ -1,7 +1,6 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.text.CheckMsg;
@@ -9,9 +8,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo.Part;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -302,11 +299,6 @@ public final class DemoRun {
     return part.steps().isEmpty() ? 0 : PREPARED_NANOS;
   }
 
-  private static List<Step> withSetup(Part part) {
-    List<Step> setup = Objects.requireNonNull(Objects.requireNonNull(part.chapter()).setup());
-    return Stream.concat(setup.stream(), part.steps().stream()).toList();
-  }
-
   private List<Command> startNextPart(ConsoleState state, long nowNanos) {
     if (partIndex + 1 >= demo.parts().size()) {
       isOver = true;
@@ -323,7 +315,7 @@ public final class DemoRun {
     hasTimedOut = false;
     awaited = WaitCondition.from(state, current().until());
     actions.enqueue(
-        partIndex + 1, isFirst && firstNumber > 1 ? withSetup(current()) : current().steps());
+        partIndex + 1, (isFirst && firstNumber > 1 ? current().withSetup() : current()).steps());
     List<Command> commands = actions.next(state, 0);
     hasEventHappened = actions.isDone() && current().until() == Demo.Condition.NOTHING;
     return commands;

@@ -185,7 +185,7 @@ public final class Talk {
         yield isUnattended && inPhaseNanos > VISITOR_NANOS ? next() : List.of();
       }
       case CLOSING -> {
-        if (isUnattended && inPhaseNanos > CARD_NANOS) {
+        if (isUnattended && demo.mode() == Demo.Mode.BOOTH && inPhaseNanos > CARD_NANOS) {
           leave(0, () -> demo.at(TalkPosition.TITLE));
         }
         yield List.of();

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.glossary;
 
 import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,9 +12,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The glossary in one language. Immutable. */
 public final class Glossary {
@@ -41,6 +45,18 @@ public final class Glossary {
     return new Glossary(language);
   }
 
+  /** The names of a term in all languages. */
+  public static List<String> allNames(Term term) {
+    return inAllLanguages(term.names());
+  }
+
+  /** The words of a message that lists them with semicolons, in all languages. */
+  public static List<String> inAllLanguages(MessageKey list) {
+    return Stream.of(Language.values())
+        .flatMap(each -> Stream.of(Messages.of(each).get(list).split(";")))
+        .toList();
+  }
+
   /** Matches whole words in English. Chinese has no spaces between words. */
   private Pattern pattern(String name) {
     String quoted = Pattern.quote(name);
@@ -55,6 +71,14 @@ public final class Glossary {
 
   public String meaning(Term term) {
     return messages.get(term.meaning());
+  }
+
+  /** The term that has exactly this name. */
+  public Optional<Term> named(String words) {
+    return byLength.stream()
+        .filter(name -> name.pattern().matcher(words).matches())
+        .map(Name::term)
+        .findFirst();
   }
 
   /** All terms, sorted by name. */
@@ -83,20 +107,22 @@ public final class Glossary {
   }
 
   /**
-   * The terms whose name or meaning contains this text, names first; all terms for an empty text.
+   * The terms that have this text in a name, in a word of their subject, or in their meaning, in
+   * that order; all terms for an empty text.
    */
   public List<Term> search(String letters) {
     String wanted = letters.strip().toLowerCase(language.locale());
-    List<Term> byName = new ArrayList<>();
-    List<Term> byMeaning = new ArrayList<>();
-    for (Term term : sortedTerms()) {
-      if (messages.get(term.names()).toLowerCase(language.locale()).contains(wanted)) {
-        byName.add(term);
-      } else if (meaning(term).toLowerCase(language.locale()).contains(wanted)) {
-        byMeaning.add(term);
-      }
-    }
-    byName.addAll(byMeaning);
-    return byName;
+    Predicate<String> matches = text -> text.toLowerCase(language.locale()).contains(wanted);
+    List<Term> sorted = sortedTerms();
+    return Stream.of(
+            sorted.stream().filter(term -> name(term).equalsIgnoreCase(wanted)),
+            sorted.stream().filter(term -> allNames(term).stream().anyMatch(matches)),
+            Stream.of(Subject.values())
+                .filter(subject -> subject.words().stream().anyMatch(matches))
+                .flatMap(subject -> subject.terms().stream()),
+            sorted.stream().filter(term -> matches.test(meaning(term))))
+        .flatMap(terms -> terms)
+        .distinct()
+        .toList();
   }
 }

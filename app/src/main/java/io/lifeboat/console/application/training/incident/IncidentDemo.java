@@ -70,7 +70,7 @@ final class IncidentDemo {
                     () ->
                         new IllegalArgumentException(
                             "no policy " + drill.initialCluster().policy())),
-        false,
+        Demo.Mode.TALK,
         TalkPosition.TITLE);
   }
 

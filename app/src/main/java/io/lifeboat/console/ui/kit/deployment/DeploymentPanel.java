@@ -7,6 +7,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.LockNotice;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ public abstract class DeploymentPanel extends ScrollPane {
     offer = new FeatureOffer(id, icon, this::turnOn);
     setId(id);
     summary.setId(id + "-summary");
-    body = new VBox(10, summary, grid, preview, table, note);
+    body = new VBox(10, summary, grid, new LockNotice(id, context), preview, table, note);
     body.getStyleClass().add("deployment");
     getStyleClass().add("detection-scroll");
     setFitToWidth(true);

@@ -40,6 +40,8 @@ public final class Display {
   private final ObjectProperty<@Nullable Long> moment = new SimpleObjectProperty<>(this, "moment");
   private final ObjectProperty<@Nullable Command> previewed =
       new SimpleObjectProperty<>(this, "previewed");
+  private final ObjectProperty<@Nullable String> lockReason =
+      new SimpleObjectProperty<>(this, "lockReason");
   private final List<Consumer<NodeId>> onPick = new ArrayList<>();
   private ConsoleState latest;
   private ConsoleState shown;
@@ -82,6 +84,11 @@ public final class Display {
   /** The latest known state, against which commands are checked. */
   public ConsoleState latest() {
     return latest;
+  }
+
+  /** Why faults are locked. Null if they are not, or only for a step of a running Heal all. */
+  public ObjectProperty<@Nullable String> lockReasonProperty() {
+    return lockReason;
   }
 
   /** The displayed state. */

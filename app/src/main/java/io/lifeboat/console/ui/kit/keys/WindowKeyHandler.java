@@ -26,6 +26,7 @@ import org.fxmisc.richtext.GenericStyledArea;
 public final class WindowKeyHandler {
   private final Display display;
   private final BooleanSupplier isPaletteOpen;
+  private final BooleanSupplier isHelpOpen;
   private final Predicate<Node> enter;
   private final Consumer<ShellCommand> commandRunner;
   private final Consumer<Command> fault;
@@ -44,6 +45,7 @@ public final class WindowKeyHandler {
   public WindowKeyHandler(
       Display display,
       BooleanSupplier isPaletteOpen,
+      BooleanSupplier isHelpOpen,
       Predicate<Node> enter,
       Consumer<ShellCommand> commandRunner,
       Consumer<Command> fault,
@@ -51,6 +53,7 @@ public final class WindowKeyHandler {
       Predicate<KeyEvent> stageKeys) {
     this.display = display;
     this.isPaletteOpen = isPaletteOpen;
+    this.isHelpOpen = isHelpOpen;
     this.enter = enter;
     this.commandRunner = commandRunner;
     this.fault = fault;
@@ -82,13 +85,17 @@ public final class WindowKeyHandler {
         return;
       }
     }
-    if (scene.getFocusOwner() instanceof HelpView help && help.scrollByKey(e)) {
+    if (Keystrokes.isShortcut(e) && handleTextSizeKey(e)) {
       e.consume();
+    } else if (isHelpOpen.getAsBoolean()) {
+      // The help needs the arrows and Tab, also on the stage.
+      if (e.getCode() == KeyCode.ESCAPE) {
+        onBack.run();
+        e.consume();
+      }
     } else if (e.getCode() == KeyCode.ENTER
         && !isTyping(scene)
         && enter.test(scene.getFocusOwner())) {
-      e.consume();
-    } else if (Keystrokes.isShortcut(e) && handleTextSizeKey(e)) {
       e.consume();
     } else if (!isTyping(scene) && stageKeys.test(e)) {
       e.consume();
@@ -103,6 +110,7 @@ public final class WindowKeyHandler {
   private void freezeOnSpace(KeyEvent e) {
     if (e.getCode() == KeyCode.SPACE
         && !isPaletteOpen.getAsBoolean()
+        && !isHelpOpen.getAsBoolean()
         && !isTyping(sceneOf(e))
         && !isPressedBySpace(sceneOf(e).getFocusOwner())) {
       commandRunner.accept(ShellCommand.FREEZE);

@@ -24,6 +24,9 @@ public final class FuzzyMatcher {
     }
   }
 
+  /** A query that jumps into the middle of more words than this abbreviates no name. */
+  private static final int MAX_JUMPS = 2;
+
   private FuzzyMatcher() {}
 
   /**
@@ -58,6 +61,11 @@ public final class FuzzyMatcher {
     return scoreLetters(typed, name) < 0 ? Match.NONE : Match.LETTERS;
   }
 
+  /** Whether a longer query, such as a question, has this word in it. */
+  static boolean mentions(String typed, String word) {
+    return startsWord(normalize(word), normalize(typed));
+  }
+
   /** Users do not type the ellipsis of "Custom…". */
   private static String normalize(String text) {
     return text.replace("…", "").strip().replaceAll("\\s+", " ").toLowerCase(Locale.ROOT);
@@ -76,13 +84,14 @@ public final class FuzzyMatcher {
     return false;
   }
 
-  /** Higher for runs of letters and for initials; negative when a letter is missing. */
+  /** Higher for runs of letters and for initials; negative when a letter is missing or astray. */
   static int scoreLetters(String typed, String name) {
     String wanted = normalize(typed).replace(" ", "");
     String text = normalize(name);
     int score = 0;
     int at = 0;
     int run = 0;
+    int jumps = 0;
     for (int i = 0; i < wanted.length(); i++) {
       int found = text.indexOf(wanted.charAt(i), at);
       if (found < 0) {
@@ -90,9 +99,10 @@ public final class FuzzyMatcher {
       }
       run = found == at && i > 0 ? run + 1 : 0;
       boolean wordStart = found == 0 || text.charAt(found - 1) == ' ';
+      jumps += run == 0 && !wordStart && !Character.isIdeographic(text.charAt(found)) ? 1 : 0;
       score += 1 + run * 3 + (wordStart ? 5 : 0);
       at = found + 1;
     }
-    return score;
+    return jumps > MAX_JUMPS ? -1 : score;
   }
 }

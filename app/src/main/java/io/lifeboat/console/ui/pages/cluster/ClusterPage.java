@@ -5,6 +5,7 @@ import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.LockNotice;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
@@ -54,7 +55,9 @@ public final class ClusterPage extends BorderPane {
     replay.setMinWidth(USE_PREF_SIZE);
     HBox.setHgrow(chips, Priority.ALWAYS);
     strip.managedProperty().bind(strip.visibleProperty());
-    below = Boxes.column("below-picture", new HBox(8, chips, replay), strip);
+    below =
+        Boxes.column(
+            "below-picture", new HBox(8, new LockNotice("strip", context), chips, replay), strip);
     below.setMinWidth(0);
     below.visibleProperty().bind(context.display().presentingProperty().not());
     below.managedProperty().bind(below.visibleProperty());

@@ -14,6 +14,7 @@ import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Converters;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.LockNotice;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
@@ -101,7 +102,7 @@ final class LoadSlider extends VBox {
     StackPane track = new StackPane(slider);
     Tooltip.install(track, preview);
     HBox.setHgrow(track, Priority.ALWAYS);
-    getChildren().addAll(heading, new HBox(usualLoad, track));
+    getChildren().addAll(heading, new HBox(usualLoad, track), new LockNotice("load", context));
   }
 
   private double position() {

@@ -3,12 +3,12 @@ package io.lifeboat.console.ui.shell.glossary;
 import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.training.glossary.Glossary;
+import io.lifeboat.console.application.training.glossary.Subject;
 import io.lifeboat.console.application.training.glossary.Term;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Inputs;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
-import io.lifeboat.console.ui.kit.control.SearchOverlay;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
@@ -19,26 +19,23 @@ import java.util.function.Supplier;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
-import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** The searchable offline glossary. It lists the visible panels and their terms first. */
-public final class GlossaryView extends SearchOverlay {
+public final class GlossaryView extends HBox {
   private static final PseudoClass HEADING = PseudoClass.getPseudoClass("heading");
 
   private final I18n i18n;
+  private final ShowMeOffer showMe;
   private final Node screen;
   private final Supplier<List<PanelDescription>> panels;
   private final TextField field = new TextField();
@@ -60,18 +57,20 @@ public final class GlossaryView extends SearchOverlay {
   }
 
   /**
-   * Creates a closed glossary.
+   * Creates the glossary, which is empty until it is reset.
    *
    * @param screen the node whose text is searched for terms
    * @param panels the visible panels
    */
-  public GlossaryView(I18n i18n, Node screen, Supplier<List<PanelDescription>> panels) {
-    super("glossary");
+  public GlossaryView(
+      I18n i18n, ShowMeOffer showMe, Node screen, Supplier<List<PanelDescription>> panels) {
+    super(16);
+    setId("glossary");
+    this.showMe = showMe;
     this.i18n = i18n;
     this.screen = screen;
     this.panels = panels;
     this.glossary = Glossary.of(i18n.language());
-    Label title = Labels.line(i18n.bind(GlossaryMsg.PANEL_TITLE), "overlay-title");
     field.setId("glossary-field");
     Inputs.setPrompt(field, i18n.bind(GlossaryMsg.SEARCH));
     field.textProperty().addListener((o, was, is) -> rebuildRows());
@@ -81,18 +80,10 @@ public final class GlossaryView extends SearchOverlay {
     ScrollPane scroll = LiveScrollPane.fitted(page);
     scroll.setFocusTraversable(false);
     VBox left = new VBox(8, field, list);
-    left.setMinWidth(200);
-    left.setPrefWidth(300);
+
+    left.getStyleClass().add("glossary-terms");
     VBox.setVgrow(list, Priority.ALWAYS);
-    HBox both = new HBox(16, left, scroll);
-    HBox.setHgrow(scroll, Priority.ALWAYS);
-    VBox.setVgrow(both, Priority.ALWAYS);
-    VBox box = new VBox(10, title, both);
-    box.getStyleClass().add("overlay-box");
-    box.setMaxSize(960, Region.USE_COMPUTED_SIZE);
-    StackPane.setAlignment(box, Pos.TOP_CENTER);
-    Boxes.addWhenShown(this, box);
-    addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
+    getChildren().addAll(left, Boxes.stretched(scroll));
     i18n.languageProperty()
         .addListener(
             (o, was, is) -> {
@@ -110,21 +101,23 @@ public final class GlossaryView extends SearchOverlay {
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> show(is));
   }
 
-  /** Opens the glossary with the terms on screen listed first. */
-  public void open() {
-    rememberFocus();
+  /** Clears the search, lists the terms on screen first, and takes the focus. */
+  public void reset() {
     here = glossary.findTerms(ScreenText.of(screen));
     field.clear();
     rebuildRows();
-    setVisible(true);
     FxThread.later(field::requestFocus);
   }
 
-  public void open(Term term) {
-    open();
+  public boolean hasQuery() {
+    return !field.getText().isEmpty();
+  }
+
+  public void select(Term term) {
+    field.clear();
     // The list must know the heights of its new rows before it scrolls.
-    applyCss();
-    layout();
+    getScene().getRoot().applyCss();
+    getScene().getRoot().layout();
     list.getSelectionModel().select(new Row.OfTerm(term));
     list.scrollTo(list.getSelectionModel().getSelectedIndex());
   }
@@ -152,8 +145,7 @@ public final class GlossaryView extends SearchOverlay {
   }
 
   /** Moves to the next row that is not a heading. */
-  @Override
-  protected void moveSelection(int by) {
+  public void moveSelection(int by) {
     int step = by < 0 ? -1 : 1;
     int at = list.getSelectionModel().getSelectedIndex() + by;
     at = Math.clamp(at, 0, Math.max(0, rows.size() - 1));
@@ -172,16 +164,16 @@ public final class GlossaryView extends SearchOverlay {
       case null -> {}
       case Row.Heading _ -> {}
       case Row.OfPanel(PanelDescription about) ->
-          showDefinition(i18n.text(about.panel()), i18n.text(about.about()), null);
-      case Row.OfTerm(Term term) ->
-          showDefinition(
-              glossary.name(term),
-              glossary.meaning(term),
-              i18n.text(GlossaryMsg.SOURCE, term.source()));
+          showDefinition(i18n.text(about.panel()), i18n.text(about.about()));
+      case Row.OfTerm(Term term) -> {
+        showDefinition(glossary.name(term), glossary.meaning(term));
+        Subject.of(term).flatMap(showMe::button).ifPresent(page.getChildren()::add);
+        page.getChildren().add(Labels.of(i18n.text(GlossaryMsg.SOURCE, term.source()), "muted"));
+      }
     }
   }
 
-  private void showDefinition(String name, String meaning, @Nullable String source) {
+  private void showDefinition(String name, String meaning) {
     Label title = Labels.of(name, "detail-title");
     title.setId("glossary-name");
     Label label = Labels.of(meaning, "glossary-meaning");
@@ -190,11 +182,7 @@ public final class GlossaryView extends SearchOverlay {
     Set<Term> others = glossary.findTerms(meaning);
     others.removeIf(term -> glossary.name(term).equals(name));
     if (!others.isEmpty()) {
-      page.getChildren().add(new TermLinks(glossary, others, this::open));
-    }
-    if (source != null) {
-      Label from = Labels.of(source, "muted");
-      page.getChildren().add(from);
+      page.getChildren().add(new TermLinks(glossary, others, this::select));
     }
   }
 

@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.shell.palette;
 
-import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
@@ -24,19 +23,24 @@ import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import io.lifeboat.console.ui.shell.status.HealingController;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Collects the palette's entries. */
 public final class PaletteEntries {
+  private static final Set<ShellCommand> LISTED_ELSEWHERE =
+      Set.of(ShellCommand.PALETTE, ShellCommand.HEAL_ALL, ShellCommand.GLOSSARY, ShellCommand.HELP);
+
   private final Actions actions;
   private final Display display;
   private final I18n i18n;
   private final Predicate<ShellCommand> offered;
   private final Consumer<ShellCommand> commandRunner;
-  private final Consumer<Command> byKeyAlone;
+
   private final HealingController healing;
+  private final Supplier<List<PaletteEntry>> harmless;
   private final List<Supplier<List<PaletteEntry>>> ofParts;
 
   /**
@@ -44,29 +48,29 @@ public final class PaletteEntries {
    *
    * @param offered the window commands that apply here
    * @param commandRunner runs a window command
-   * @param byKeyAlone receives a command that Enter triggers before anything was typed or chosen
+   * @param harmless the entries on which the palette opens
    * @param ofParts the entries that the window's components add, in order
    */
   public PaletteEntries(
       ViewContext context,
       Predicate<ShellCommand> offered,
       Consumer<ShellCommand> commandRunner,
-      Consumer<Command> byKeyAlone,
       HealingController healing,
+      Supplier<List<PaletteEntry>> harmless,
       List<Supplier<List<PaletteEntry>>> ofParts) {
     this.actions = context.actions();
     this.display = context.display();
     this.i18n = context.i18n();
     this.offered = offered;
     this.commandRunner = commandRunner;
-    this.byKeyAlone = byKeyAlone;
+    this.harmless = harmless;
     this.healing = healing;
     this.ofParts = List.copyOf(ofParts);
   }
 
-  /** All commands: those for the selected node, then for the cluster, then for the window. */
+  /** Help and pages, then the commands for the selected node, the cluster and the window. */
   public List<PaletteEntry> entries() {
-    List<PaletteEntry> all = new ArrayList<>();
+    List<PaletteEntry> all = new ArrayList<>(harmless.get());
     ConsoleState state = display.latest();
     long duration = display.faultDurationMsProperty().get();
     NodeId selected = display.selected();
@@ -116,9 +120,7 @@ public final class PaletteEntries {
                 new SetWorkload(state.workload().withEnabled(!state.workload().enabled()))),
             ""));
     for (ShellCommand command : ShellCommand.values()) {
-      if (command != ShellCommand.PALETTE
-          && command != ShellCommand.HEAL_ALL
-          && offered.test(command)) {
+      if (!LISTED_ELSEWHERE.contains(command) && offered.test(command)) {
         all.add(
             new PaletteEntry(
                 i18n.text(command.message()),
@@ -176,7 +178,6 @@ public final class PaletteEntries {
         i18n.text(item.statusText()),
         keys,
         item.isPossible(),
-        () -> actions.submit(item.command()),
-        () -> byKeyAlone.accept(item.command()));
+        () -> actions.submit(item.command()));
   }
 }

@@ -1,20 +1,25 @@
 package io.lifeboat.console.ui.shell.palette;
 
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Foldable;
 import io.lifeboat.console.ui.kit.control.Inputs;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.LockNotice;
 import io.lifeboat.console.ui.kit.control.SearchOverlay;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.keys.InputMethodKeyFilter;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.kit.search.Ranking;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -56,9 +61,11 @@ public final class PaletteView extends SearchOverlay {
    * @param views the views whose buttons it finds, too
    */
   public PaletteView(
-      I18n i18n, Supplier<List<PaletteEntry>> source, Supplier<List<Foldable.Part>> views) {
+      ViewContext context,
+      Supplier<List<PaletteEntry>> source,
+      Supplier<List<Foldable.Part>> views) {
     super("palette");
-    this.i18n = i18n;
+    this.i18n = context.i18n();
     this.views = views;
     this.source = source;
     field.setId("palette-field");
@@ -68,18 +75,14 @@ public final class PaletteView extends SearchOverlay {
     list.setFocusTraversable(false);
     list.setCellFactory(l -> new Cell());
     list.setPlaceholder(Labels.line(i18n.bind(UiMsg.PALETTE_EMPTY)));
-    VBox box = new VBox(8, field, list);
+    VBox box = new VBox(8, field, new LockNotice("palette", context), list);
     box.getStyleClass().add("overlay-box");
     box.setMaxSize(640, Region.USE_PREF_SIZE);
     VBox.setVgrow(list, Priority.ALWAYS);
     StackPane.setAlignment(box, Pos.TOP_CENTER);
     getChildren().add(box);
     addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
-    list.setOnMouseClicked(
-        e -> {
-          chosen = true;
-          runSelected();
-        });
+    list.setOnMouseClicked(_ -> runSelected());
   }
 
   @Override
@@ -88,7 +91,11 @@ public final class PaletteView extends SearchOverlay {
       return;
     }
     if (e.getCode() == KeyCode.ENTER) {
-      runSelected();
+      if (e.getTarget() instanceof Button unlock) {
+        unlock.fire();
+      } else {
+        runSelected();
+      }
       e.consume();
     } else {
       super.onKeyPressed(e);
@@ -114,6 +121,11 @@ public final class PaletteView extends SearchOverlay {
       all = source.get();
       hasButtons = false;
       filter();
+      if (!field.isFocused()) {
+        // The button that has unlocked the faults is gone.
+        field.requestFocus();
+        field.end();
+      }
       if (hadChosen && before != null) {
         moveSelection(shown.stream().map(PaletteEntry::name).toList().indexOf(before.name()));
       }
@@ -131,7 +143,7 @@ public final class PaletteView extends SearchOverlay {
       hasButtons = true;
       all = Stream.concat(all.stream(), ButtonEntries.of(views.get(), all, i18n).stream()).toList();
     }
-    shown.setAll(PaletteEntry.matching(field.getText(), all));
+    shown.setAll(Ranking.of(field.getText(), all));
     list.getSelectionModel().select(0);
     list.scrollTo(0);
   }
@@ -150,14 +162,16 @@ public final class PaletteView extends SearchOverlay {
   private void runSelected() {
     PaletteEntry entry = list.getSelectionModel().getSelectedItem();
     if (entry != null && entry.possible()) {
-      boolean named = chosen || !field.getText().isBlank();
+
       close();
-      (named ? entry.run() : entry.unnamed()).run();
+      entry.run().run();
     }
   }
 
   /** A cell with the name, the description below it and the shortcut on the right. */
   private static final class Cell extends ListCell<PaletteEntry> {
+    private static final PseudoClass SOURCE = PseudoClass.getPseudoClass("source");
+
     private final Label name = new Label();
     private final Label line = Labels.plain("menu-line");
     private final Label keys = Boxes.uncut(Labels.plain("key"));
@@ -182,8 +196,8 @@ public final class PaletteView extends SearchOverlay {
       }
       name.setText(entry.name());
       Labels.showOrHide(line, entry.line());
-      keys.setText(entry.keys());
-      keys.setVisible(!entry.keys().isEmpty());
+      Labels.showOrHide(keys, entry.keys());
+      keys.pseudoClassStateChanged(SOURCE, entry.isReference());
       box.setDisable(!entry.possible());
       setAccessibleText(entry.name() + ". " + entry.line());
       setGraphic(box);

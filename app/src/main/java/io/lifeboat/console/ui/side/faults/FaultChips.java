@@ -1,7 +1,6 @@
 package io.lifeboat.console.ui.side.faults;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.quorum.InjectedDamage;
@@ -67,9 +66,6 @@ public final class FaultChips extends Region {
 
   private static List<Entry> entries(ConsoleState state) {
     List<Entry> all = new ArrayList<>();
-    if (state.areFaultsLocked()) {
-      all.add(new Entry("locked", Text.of(FrameMsg.CHIP_LOCKED), null, new RearmFaults()));
-    }
     for (InjectedFault fault : state.faults()) {
       Long ends = fault.expiresAtMicros();
       if (fault.phase().isActive()) {

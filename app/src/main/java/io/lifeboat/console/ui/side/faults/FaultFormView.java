@@ -16,6 +16,7 @@ import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import io.lifeboat.console.ui.kit.control.LockNotice;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
@@ -94,7 +95,7 @@ final class FaultFormView extends BorderPane {
     confirm = new Confirmation("fault", i18n);
     confirm.setOnClose(() -> Labels.setShown(inject, true));
     footer = createFooter();
-    setTop(createTypeRow());
+    setTop(new VBox(new LockNotice("form", context), createTypeRow()));
     setChoosing(false);
     i18n.languageProperty().addListener((o, was, is) -> show());
     display.faultDurationMsProperty().addListener((o, was, is) -> show());

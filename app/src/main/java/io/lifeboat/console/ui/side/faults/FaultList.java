@@ -9,6 +9,7 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.kit.search.Ranking;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -72,10 +73,7 @@ final class FaultList extends VBox {
     Stream<PaletteEntry> ofFamily =
         all.stream().filter(entry -> entry.line().equalsIgnoreCase(typed));
     list.getItems()
-        .setAll(
-            Stream.concat(PaletteEntry.matching(typed, all).stream(), ofFamily)
-                .distinct()
-                .toList());
+        .setAll(Stream.concat(Ranking.of(typed, all).stream(), ofFamily).distinct().toList());
     list.getSelectionModel().selectFirst();
     list.scrollTo(0);
   }

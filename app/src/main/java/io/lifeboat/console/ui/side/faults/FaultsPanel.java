@@ -32,7 +32,7 @@ public final class FaultsPanel extends BorderPane implements Foldable {
     this.display = context.display();
     this.i18n = context.i18n();
     form = new FaultFormView(context);
-    ledger = new LedgerView(context.actions(), healing, i18n);
+    ledger = new LedgerView(context, healing);
     setId("nemesis");
     getStyleClass().addAll("panel", "nemesis");
     Buttons.withText(setUpPage, "faults-set-up", i18n.bind(NemesisMsg.PAGE_SET_UP));

@@ -1,7 +1,6 @@
 package io.lifeboat.console.ui.side.faults;
 
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
-import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.HealingMsg;
@@ -9,11 +8,13 @@ import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Inputs;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import io.lifeboat.console.ui.kit.control.LockNotice;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.shell.status.HealingController;
@@ -43,24 +44,23 @@ final class LedgerView extends BorderPane {
   private final VBox list = Boxes.column("ledger");
   private final TextField reason = new TextField();
   private final ActionButton heal;
-  private final ActionButton rearm;
+
   private final ActionButton lock;
-  private final Label blocked = Labels.wrapping();
+
   private final Map<String, Row> rows = new LinkedHashMap<>();
   private @Nullable LedgerViewModel last;
 
-  LedgerView(Actions actions, HealingController healing, I18n i18n) {
-    this.actions = actions;
+  LedgerView(ViewContext context, HealingController healing) {
+    this.actions = context.actions();
     this.healing = healing;
-    this.i18n = i18n;
+    this.i18n = context.i18n();
     setId("ledger-page");
     list.setId("ledger");
     setCenter(LiveScrollPane.vertical(list, "fault-scroll"));
     heal = new ActionButton("ledger-heal-all", () -> healing.start(takeReason()));
     heal.button().getStyleClass().add("heal-all");
-    rearm = new ActionButton("ledger-rearm", () -> actions.submit(new RearmFaults()));
     lock = new ActionButton("ledger-lock", () -> healing.startAndLock(takeReason()));
-    setBottom(createFooter());
+    setBottom(createFooter(new LockNotice("ledger", context)));
     i18n.languageProperty()
         .addListener(
             (o, was, is) -> {
@@ -69,25 +69,19 @@ final class LedgerView extends BorderPane {
             });
   }
 
-  private Node createFooter() {
+  private Node createFooter(LockNotice notice) {
     reason.setId("heal-reason");
     Inputs.setPrompt(reason, i18n.bind(NemesisMsg.HEAL_REASON));
     reason.setMinWidth(0);
     reason.setOnAction(e -> healing.start(takeReason()));
     HBox.setHgrow(reason, Priority.ALWAYS);
     heal.setMinWidth(Region.USE_PREF_SIZE);
-    rearm.setMinWidth(Region.USE_PREF_SIZE);
-    blocked.setId("ledger-blocked");
-    HBox.setHgrow(blocked, Priority.ALWAYS);
-    HBox lever = Boxes.centredRow(8, blocked, rearm);
-    lever.visibleProperty().bind(rearm.button().disableProperty().not());
-    lever.managedProperty().bind(lever.visibleProperty());
     lock.setMinWidth(Region.USE_PREF_SIZE);
     HBox locking = new HBox(lock);
     locking.setAlignment(Pos.CENTER_RIGHT);
     locking.visibleProperty().bind(lock.visibleProperty());
     locking.managedProperty().bind(lock.visibleProperty());
-    return Boxes.column("fault-foot", lever, Boxes.centredRow(6, reason, heal), locking);
+    return Boxes.column("fault-foot", notice, Boxes.centredRow(6, reason, heal), locking);
   }
 
   private String takeReason() {
@@ -101,12 +95,6 @@ final class LedgerView extends BorderPane {
     lock.setVisible(healing.canLock());
     lock.show(
         i18n, HealingMsg.LOCK, HealingMsg.LOCK_LINE, actions.isPossible(new HealAll(""), state));
-    show(rearm, actions.item("rearm", new RearmFaults()));
-    String reason = state.lockReason();
-    blocked.setText(
-        reason == null || reason.isBlank()
-            ? i18n.text(NemesisMsg.BLOCKED)
-            : i18n.text(NemesisMsg.BLOCKED_BECAUSE, reason));
     LedgerViewModel model = LedgerViewModel.of(state);
     if (!model.equals(last)) {
       last = model;

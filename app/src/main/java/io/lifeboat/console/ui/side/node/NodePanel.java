@@ -9,6 +9,7 @@ import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.LockNotice;
 import io.lifeboat.console.ui.kit.control.RoleMark;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.display.Display;
@@ -94,7 +95,15 @@ public final class NodePanel extends VBox {
     details = Boxes.column("faceplate-body", disagreement, reason, indexes, rows);
     StackPane below = new StackPane(details, new VBox(4, preview, terminal));
     below.getChildren().getLast().setMouseTransparent(true);
-    body = Boxes.column("faceplate-body", head, checks, comparison, buttons, below);
+    body =
+        Boxes.column(
+            "faceplate-body",
+            head,
+            checks,
+            comparison,
+            buttons,
+            new LockNotice("node", context),
+            below);
     getChildren().addAll(empty, body);
     i18n.languageProperty().addListener((o, was, is) -> refresh());
     display.faultDurationMsProperty().addListener((o, was, is) -> showActions());

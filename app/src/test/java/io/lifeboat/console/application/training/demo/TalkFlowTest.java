@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -51,6 +52,21 @@ class TalkFlowTest {
             .completed("c" + given.size(), Outcome.Ok.PLAIN);
       }
     }
+  }
+
+  @Test
+  void excerptSetsUpItsChapterPlaysByItselfAndStaysAtItsEnd() {
+    Talk talk = talk(DEMO.excerpt(DEMO.title(), 2, 3));
+
+    pass(talk, 3);
+    assertThat(talk.phase()).isEqualTo(Talk.Phase.SCRIPT);
+    assertThat(talk.run().part().say().english()).isEqualTo("B");
+    assertThat(given).map(CommandKind::of).containsExactly(CommandKind.COMPARE);
+
+    pass(talk, 600);
+    assertThat(talk.phase()).isEqualTo(Talk.Phase.CLOSING);
+    assertThat(talk.run().part().say().english()).isEqualTo("C");
+    assertThat(reopened).isEmpty();
   }
 
   @Test

@@ -27,6 +27,7 @@ class GlossaryTest {
     Glossary english = Glossary.of(Language.ENGLISH);
     assertThat(english.search("quorum").getFirst()).isEqualTo(Term.QUORUM);
     assertThat(english.search("quorum")).contains(Term.COMMIT_INDEX);
+    assertThat(english.search("thundering herd").getFirst()).isEqualTo(Term.RETRY_STORM);
     assertThat(english.search("no such words")).isEmpty();
     assertThat(english.search("")).hasSize(Term.values().length);
   }

@@ -18,6 +18,7 @@ import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Card;
 import io.lifeboat.console.ui.kit.control.LabelledField;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.LockNotice;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.EnumMap;
@@ -62,7 +63,7 @@ final class BreakCard extends Card {
       buttons.put(fault, button);
       form.getChildren().add(button);
     }
-    getChildren().addAll(form, steps);
+    getChildren().addAll(form, new LockNotice("break", context), steps);
     i18n.languageProperty().subscribe(language -> shown = List.of());
   }
 

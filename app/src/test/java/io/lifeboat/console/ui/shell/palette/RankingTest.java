@@ -3,17 +3,18 @@ package io.lifeboat.console.ui.shell.palette;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
+import io.lifeboat.console.ui.kit.search.Ranking;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A few letters find a command. */
-class PaletteEntryTest {
+class RankingTest {
   private static PaletteEntry entry(String name, boolean possible) {
     return new PaletteEntry(name, "", "", possible, () -> {});
   }
 
   private static List<String> find(String typed, PaletteEntry... entries) {
-    return PaletteEntry.matching(typed, List.of(entries)).stream().map(PaletteEntry::name).toList();
+    return Ranking.of(typed, List.of(entries)).stream().map(PaletteEntry::name).toList();
   }
 
   @Test
@@ -70,6 +71,28 @@ class PaletteEntryTest {
   @Test
   void findsChineseNames() {
     assertThat(find("隔2", entry("隔离 n1", true), entry("隔离 n2", true))).containsExactly("隔离 n2");
+  }
+
+  @Test
+  void longWordIsNotFoundInScatteredLetters() {
+    assertThat(find("retries", entry("Start drill: Set priorities among several faults", true)))
+        .isEmpty();
+  }
+
+  @Test
+  void subjectComesAfterTypedCommandAndBeforeOthers() {
+    List<String> words = List.of("snapshot", "compaction");
+    PaletteEntry[] all = {
+      entry("Damage the snapshot", true),
+      entry("Snapshot n1", true),
+      entry("Show me", true).withWords(words),
+      PaletteEntry.reference("Term", "", "", words, () -> {})
+    };
+    assertThat(find("snapshot", all))
+        .containsExactly("Snapshot n1", "Show me", "Term", "Damage the snapshot");
+    assertThat(find("compa", all)).containsExactly("Show me", "Term");
+    assertThat(find("what is compaction?", all)).containsExactly("Show me", "Term");
+    assertThat(find("", all)).doesNotContain("Term");
   }
 
   @Test

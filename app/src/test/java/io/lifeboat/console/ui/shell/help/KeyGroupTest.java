@@ -1,0 +1,26 @@
+package io.lifeboat.console.ui.shell.help;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.console.ui.kit.keys.ShellCommand;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class KeyGroupTest {
+  @Test
+  void listsKeyOfEveryCommand() {
+    List<String> listed =
+        KeyGroup.columns(false).stream()
+            .flatMap(List::stream)
+            .flatMap(group -> group.keys().stream())
+            .flatMap(key -> Stream.of(key.keys().split("  ")))
+            .toList();
+
+    // The three sizes of the text share one line.
+    assertThat(
+            Stream.of(ShellCommand.values())
+                .filter(it -> !it.keys().isEmpty() && !listed.contains(it.keys())))
+        .containsExactly(ShellCommand.SMALLER, ShellCommand.NORMAL_SIZE);
+  }
+}
