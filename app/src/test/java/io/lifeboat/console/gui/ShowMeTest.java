@@ -79,7 +79,7 @@ class ShowMeTest extends GuiTest {
 
   @Test
   void endsOnCardWithWayBack() throws Exception {
-    openByPalette("failover");
+    openByPalette("leader election");
     for (String caption : List.of("A write counts", "The first to go", "On the right")) {
       awaitCaption(caption);
       click("show-me-next");

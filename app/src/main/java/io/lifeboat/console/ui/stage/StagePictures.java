@@ -22,7 +22,7 @@ import javafx.scene.layout.Region;
 /** Puts one of the stage's pictures into the window, and draws it. */
 final class StagePictures {
   private static final TextFit WHOLE = new TextFit(85, 37);
-  private static final TextFit STREAMS = new TextFit(48, 20);
+  private static final TextFit STREAMS = new TextFit(48, 23);
   private static final TextFit ONE_GRID = new TextFit(56, 23);
 
   private final PresentationHost host;

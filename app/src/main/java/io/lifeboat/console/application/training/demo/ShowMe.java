@@ -17,6 +17,9 @@ public enum ShowMe {
   private static final KeysByName<ShowMe> TITLES =
       KeysByName.of(ShowMe.class, SubjectMsg.class, "show-*");
 
+  private static final KeysByName<ShowMe> SUMMARIES =
+      KeysByName.of(ShowMe.class, SubjectMsg.class, "about-*");
+
   private final String source;
   private final int first;
   private final int last;
@@ -30,6 +33,11 @@ public enum ShowMe {
   /** "Show me: …" */
   public Text label() {
     return Text.of(SubjectMsg.OFFER, TITLES.text(this));
+  }
+
+  /** What happens, and where. */
+  public Text description() {
+    return Text.of(SubjectMsg.OFFER_LINE, SUMMARIES.text(this));
   }
 
   public Demo demo() {

@@ -28,10 +28,9 @@ public final class Ranking {
     List<PaletteEntry> subjects =
         byWord(all, word -> FuzzyMatcher.match(typed, word) == Match.EXACT);
     // A single term must not displace the command, as "Read-only" would "Force read-only".
+    boolean isSingleTerm = subjects.size() == 1 && subjects.getFirst().isReference();
     long leading =
-        Math.max(
-            named.stream().takeWhile(Ranking::isTyped).count(),
-            subjects.size() == 1 && subjects.getFirst().isReference() ? 1 : 0);
+        Math.max(named.stream().takeWhile(Ranking::isTyped).count(), isSingleTerm ? 1 : 0);
     List<PaletteEntry> found =
         Stream.of(
                 named.stream().limit(leading).map(Hit::entry),

@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.shell.glossary;
 
-import io.lifeboat.console.application.text.SubjectMsg;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.glossary.Subject;
 import io.lifeboat.console.ui.kit.control.Buttons;
@@ -32,7 +31,7 @@ public record ShowMeOffer(I18n i18n, @Nullable Consumer<Demo> open) {
                 shown ->
                     PaletteEntry.of(
                         i18n.text(shown.label()),
-                        i18n.text(SubjectMsg.OFFER_LINE),
+                        i18n.text(shown.description()),
                         () -> opener.accept(shown.demo())));
   }
 
@@ -45,7 +44,8 @@ public record ShowMeOffer(I18n i18n, @Nullable Consumer<Demo> open) {
               button.setText(entry.name());
               button.setGraphic(new FontIcon(MaterialDesignP.PLAY));
               button.setAccessibleHelp(entry.line());
-              button.setTooltip(Tooltips.bound(i18n.bind(SubjectMsg.OFFER_LINE)));
+              button.setTooltip(Tooltips.wrapping());
+              button.getTooltip().setText(entry.line());
               return button;
             });
   }

@@ -11,8 +11,12 @@ import java.util.stream.Stream;
 
 /** Keys that belong together, under a title. */
 record KeyGroup(HelpMsg title, List<Key> keys) {
-  /** One line. Alternatives in it are separated by two spaces. */
-  record Key(String keys, MessageKey effect) {}
+  /** One line. Its keys are separated by two spaces. */
+  record Key(String keys, MessageKey effect) {
+    List<String> each() {
+      return List.of(keys.split("  "));
+    }
+  }
 
   private static final KeyGroup GENERAL =
       of(
@@ -45,14 +49,15 @@ record KeyGroup(HelpMsg title, List<Key> keys) {
           key(ShellCommand.TOGGLE_SIDE),
           key(ShellCommand.TOGGLE_BOTTOM),
           key(ShellCommand.FULL_SCREEN),
-          new Key(ShellCommand.LARGER.keys() + "  -  0", HelpMsg.KEY_TEXT_SIZE),
+          key(HelpMsg.KEY_TEXT_SIZE, ShellCommand.LARGER, ShellCommand.SMALLER),
+          key(ShellCommand.NORMAL_SIZE),
           key(ShellCommand.SAVE_PICTURE));
 
   private static final KeyGroup RECORDING =
       of(
           HelpMsg.GROUP_RECORDING,
           new Key("←  →", HelpMsg.KEY_STEP),
-          new Key("Shift+←  →", HelpMsg.KEY_FIVE),
+          new Key("Shift+←  Shift+→", HelpMsg.KEY_FIVE),
           new Key("Home  End", HelpMsg.KEY_ENDS),
           new Key("[  ]", HelpMsg.KEY_SPEED),
           new Key("B", HelpMsg.KEY_BOOKMARK));
@@ -61,6 +66,7 @@ record KeyGroup(HelpMsg title, List<Key> keys) {
       of(
           HelpMsg.GROUP_STAGE,
           new Key("←  →", HelpMsg.KEY_CLICKER),
+          new Key("PgUp  PgDn", HelpMsg.KEY_PAGE),
           new Key("Tab", HelpMsg.KEY_PICTURE),
           new Key("1 … 9", HelpMsg.KEY_SWITCH),
           new Key("B  .", HelpMsg.KEY_BLACK),

@@ -21,10 +21,9 @@ final class KeysView extends HBox {
     for (KeyGroup group : groups) {
       grid.add(Labels.bound(i18n.bind(group.title()), "key-group"), 0, grid.getRowCount(), 2, 1);
       for (KeyGroup.Key key : group.keys()) {
-        grid.addRow(
-            grid.getRowCount(),
-            Boxes.uncut(Labels.line(key.keys(), "key")),
-            Labels.bound(i18n.bind(key.effect())));
+        HBox caps = Boxes.uncut(Boxes.centredRow(4));
+        key.each().forEach(name -> caps.getChildren().add(Labels.line(name, "key")));
+        grid.addRow(grid.getRowCount(), caps, Labels.bound(i18n.bind(key.effect())));
       }
     }
     return grid;

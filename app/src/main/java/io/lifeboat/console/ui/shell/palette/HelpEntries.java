@@ -47,7 +47,7 @@ public final class HelpEntries {
             .withWords(Glossary.inAllLanguages(HelpMsg.KEYS_WORDS)));
     all.addAll(terms());
     all.addAll(sections());
-    pages.forEach(page -> all.add(page.withWords(wordsOfPage(page.name()))));
+    pages.forEach(page -> all.add(withSubjects(page)));
     return all;
   }
 
@@ -87,10 +87,15 @@ public final class HelpEntries {
         title, "", i18n.text(HelpMsg.PRIMER), words, () -> help.openSection(number));
   }
 
-  private List<String> wordsOfPage(String name) {
-    return Stream.of(Subject.values())
-        .filter(subject -> subject.page().map(i18n::text).filter(name::equals).isPresent())
-        .flatMap(subject -> subject.words().stream())
-        .toList();
+  private PaletteEntry withSubjects(PaletteEntry page) {
+    List<String> words =
+        Stream.of(Subject.values())
+            .filter(
+                subject -> subject.page().map(i18n::text).filter(page.name()::equals).isPresent())
+            .flatMap(subject -> subject.words().stream())
+            .toList();
+    return words.isEmpty()
+        ? page
+        : PaletteEntry.of(page.name(), i18n.text(HelpMsg.PAGE_LINE), page.run()).withWords(words);
   }
 }

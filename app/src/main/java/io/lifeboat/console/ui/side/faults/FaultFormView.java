@@ -95,7 +95,7 @@ final class FaultFormView extends BorderPane {
     confirm = new Confirmation("fault", i18n);
     confirm.setOnClose(() -> Labels.setShown(inject, true));
     footer = createFooter();
-    setTop(new VBox(new LockNotice("form", context), createTypeRow()));
+    setTop(Boxes.column("fault-form-top", new LockNotice("form", context), createTypeRow()));
     setChoosing(false);
     i18n.languageProperty().addListener((o, was, is) -> show());
     display.faultDurationMsProperty().addListener((o, was, is) -> show());

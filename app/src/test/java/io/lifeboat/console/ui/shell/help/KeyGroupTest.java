@@ -14,13 +14,12 @@ class KeyGroupTest {
         KeyGroup.columns(false).stream()
             .flatMap(List::stream)
             .flatMap(group -> group.keys().stream())
-            .flatMap(key -> Stream.of(key.keys().split("  ")))
+            .flatMap(key -> key.each().stream())
             .toList();
 
-    // The three sizes of the text share one line.
     assertThat(
             Stream.of(ShellCommand.values())
                 .filter(it -> !it.keys().isEmpty() && !listed.contains(it.keys())))
-        .containsExactly(ShellCommand.SMALLER, ShellCommand.NORMAL_SIZE);
+        .isEmpty();
   }
 }
