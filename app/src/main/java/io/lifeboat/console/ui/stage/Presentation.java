@@ -355,8 +355,7 @@ public final class Presentation {
     talk = new Talk(wanted, seed, facts, reopen);
     display.presentingProperty().set(true);
     if (wanted.mode() == Demo.Mode.SHOW_ME) {
-      showMe.setVisible(true);
-      host.stage().setTop(showMe.createSpacer());
+      showMe.showAbove(host.stage(), card);
     }
     advanceDemo(System.nanoTime());
   }

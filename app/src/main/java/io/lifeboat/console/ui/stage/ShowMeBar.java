@@ -7,8 +7,11 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.PresentMsg;
 import java.util.List;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -36,11 +39,14 @@ final class ShowMeBar extends HBox {
     setVisible(false);
   }
 
-  /** An empty region of its height. The bar itself lies on top of the cards. */
-  Region createSpacer() {
+  /** Shows the bar. It lies on top of the stage and the closing card, which both make room. */
+  void showAbove(BorderPane stage, Node card) {
     Region spacer = new Region();
     spacer.minHeightProperty().bind(heightProperty());
-    return spacer;
+    stage.setTop(spacer);
+    heightProperty()
+        .subscribe(px -> StackPane.setMargin(card, new Insets(px.doubleValue(), 0, 0, 0)));
+    setVisible(true);
   }
 
   void show(Talk talk) {
