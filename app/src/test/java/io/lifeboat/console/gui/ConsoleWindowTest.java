@@ -120,7 +120,7 @@ class ConsoleWindowTest extends GuiTest {
   void singleKeyFaultsRequirePresentationMode() {
     press(KeyCode.DIGIT2);
     press(KeyCode.K);
-    await("the primer", () -> isThere("primer"));
+    await("why not", () -> textOf("message").contains("works only in presentation mode"));
     assertThat(cluster.asked()).isEmpty();
 
     press(KeyCode.SHORTCUT, KeyCode.P);
@@ -137,7 +137,7 @@ class ConsoleWindowTest extends GuiTest {
     press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     press(KeyCode.ENTER);
-    await("why not", () -> textOf("message").contains("works only in presentation mode"));
+    await("the primer", () -> isThere("primer"));
     assertThat(cluster.asked()).isEmpty();
 
     press(KeyCode.SHORTCUT, KeyCode.K);

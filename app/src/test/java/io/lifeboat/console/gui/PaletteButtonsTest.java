@@ -127,15 +127,28 @@ class PaletteButtonsTest extends WholeWindowTest {
         .getItems().stream().map(entry -> ((PaletteEntry) entry).name()).toList();
   }
 
+  /** What the query finds, apart from terms and sections of the help. */
+  private List<String> commandsFor(String query) {
+    search(query);
+    return ((ListView<?>) find("palette-list"))
+        .getItems().stream()
+            .map(PaletteEntry.class::cast)
+            .filter(entry -> !entry.isReference())
+            .map(PaletteEntry::name)
+            .toList();
+  }
+
   @Test
   void pressesButtonOfStripFromAnotherPage() throws Exception {
     click("show-drills");
     press(KeyCode.SHORTCUT, KeyCode.K);
     type("overload");
     shot("palette-overload");
-    assertThat(onFx(() -> search("overload")))
+    assertThat(onFx(() -> commandsFor("overload")))
         .startsWith("Overload")
-        .allMatch(name -> name.contains("verload"));
+        .filteredOn(name -> !name.contains("verload"))
+        .as("the page of the subject")
+        .containsExactly("Degradation");
     press(KeyCode.ENTER);
 
     assertThat(cluster.asked()).singleElement().isInstanceOf(NemesisCommand.Overload.class);
@@ -166,7 +179,7 @@ class PaletteButtonsTest extends WholeWindowTest {
   void listsButtonAndItsCommandOnce() throws Exception {
     press(KeyCode.SHORTCUT, KeyCode.K);
 
-    assertThat(onFx(() -> search("heal all"))).containsOnlyOnce("Heal all");
-    assertThat(onFx(() -> search("data"))).containsOnlyOnce("Data");
+    assertThat(onFx(() -> commandsFor("heal all"))).containsOnlyOnce("Heal all");
+    assertThat(onFx(() -> commandsFor("data"))).containsOnlyOnce("Data");
   }
 }
