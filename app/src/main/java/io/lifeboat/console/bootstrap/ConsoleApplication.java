@@ -257,7 +257,7 @@ public final class ConsoleApplication {
     stage.setOnCloseRequest(
         e -> {
           e.consume();
-          room.confirmQuit(this::quit);
+          room.confirmQuit(this::confirmQuit);
         });
     OpenSession first = show(session, stage, loaded.preferences());
     String line = classLine;
@@ -555,6 +555,15 @@ public final class ConsoleApplication {
   private void closeAll(Session current) {
     Optional.ofNullable(classroom).ifPresent(Classroom::close);
     sessions.closeAll(current);
+  }
+
+  private void confirmQuit() {
+    OpenSession now = open;
+    if (now != null) {
+      now.console().window().confirmQuit(this::quit);
+    } else {
+      quit();
+    }
   }
 
   private void quit() {

@@ -16,10 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ListCell;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.stage.Window;
 import org.awaitility.Awaitility;
@@ -75,6 +77,7 @@ class DrillByClicksTest extends GuiTest {
         "the drill",
         () ->
             isThere("drill-title") && textOf("drill-title").equals("Respond to your first alarm"));
+    shot("first-drill-briefing");
     click("drill-begin");
     until("it has begun", () -> isThere("drill-task-serve"));
   }
@@ -98,7 +101,7 @@ class DrillByClicksTest extends GuiTest {
   }
 
   private boolean isMet(String task) {
-    return isThere("drill-stage-" + task) && textOf("drill-stage-" + task).startsWith("✓");
+    return isThere("drill-summary-" + task) && textOf("drill-summary-" + task).startsWith("✓");
   }
 
   /** Who does not run, as the ring tells it. */
@@ -110,7 +113,6 @@ class DrillByClicksTest extends GuiTest {
 
   private void diagnose(String node) throws Exception {
     until("the cue to diagnose", () -> isThere("drill-task-diagnose"));
-    reveal("drill-kind");
     click("drill-kind");
     // Outside a field, N, P, A, C and Space are shortcuts of the window.
     type("a node proc");
@@ -119,7 +121,6 @@ class DrillByClicksTest extends GuiTest {
     pointAtRest("the kind", () -> kind("a node’s process has died"));
     clickHere();
     assertThat(typedKind()).isEqualTo("a node’s process has died");
-    reveal("drill-say");
     click("drill-node-" + node);
     click("drill-say");
     until("the diagnosis is right", () -> isMet("diagnose"));
@@ -142,27 +143,32 @@ class DrillByClicksTest extends GuiTest {
     return null;
   }
 
-  private void assertFitsSmallestWindow() throws Exception {
-    until("the cue to diagnose", () -> isThere("drill-task-diagnose"));
-    size(1280, 640);
+  /** The task, the form and the node's actions are in sight together, and nothing scrolls. */
+  private void assertInSight(String task) throws Exception {
+    until("the cue: " + task, () -> isThere("drill-task-" + task));
+    awaitFrames();
+    shot("first-drill-" + task);
     await(
-        "the whole task above the checklist",
+        "everything in sight with the task " + task,
         () -> {
-          Node task = find("drill-task-diagnose");
-          return task.localToScene(task.getLayoutBounds()).getMaxY()
-                  <= find("drill-checklist").localToScene(0, 0).getY()
-              && isInside(find("drill-say"));
+          ScrollPane tasks = (ScrollPane) find("drill-scroll");
+          return tasks.getContent().getLayoutBounds().getHeight()
+                  <= tasks.getViewportBounds().getHeight()
+              && Stream.of("drill-say", "drill-finish", "selected-action-repair")
+                  .allMatch(id -> isThere(id) && isInside(find(id)));
         });
-    size(1440, 900);
+  }
+
+  private double bottomOf(String id) {
+    return find(id).localToScene(find(id).getLayoutBounds()).getMaxY();
   }
 
   private void restore(String node) throws Exception {
     until("the cue to restore", () -> isThere("drill-task-restore"));
     click("node-" + node);
-    click("show-node");
-    await("its faceplate", () -> textOf("face-name").equals(node));
-    assertThat(textOf("face-runs")).isEqualTo("✕ no");
-    click("action-start");
+    await("its state", () -> textOf("selected-node-name").endsWith(node + " · Killed"));
+    assertThat(onFx(() -> isThere("drill-task-restore"))).isTrue();
+    click("selected-action-start");
   }
 
   @Test
@@ -236,16 +242,23 @@ class DrillByClicksTest extends GuiTest {
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
   void playsDrillToDebriefAndScoresRecording() throws Exception {
     openConsole();
+    size(1280, 640);
     chooseDrill();
+    shot("first-drill-calm");
+    assertInSight("diagnose");
     acknowledge();
     String killed = whoIsDown();
-    assertFitsSmallestWindow();
     diagnose(killed);
+    assertInSight("restore");
     restore(killed);
     until("the debrief, by itself", () -> isThere("debrief-total"));
     shot("drill-by-clicks");
     assertThat(onFx(() -> textOf("debrief-account"))).contains("of the requests were served");
-    await("the lessons below the chart", () -> isInside(find("debrief-lessons")));
+    await(
+        "the verdict and the lessons, without scrolling",
+        () ->
+            isInside(find("debrief-verdict"))
+                && bottomOf("debrief-lessons") <= bottomOf("debrief"));
     assertThat(textOf("debrief-end"))
         .startsWith("The whole checklist holds. Your last step was “Start n");
     Matcher total = TOTAL.matcher(textOf("debrief-total"));

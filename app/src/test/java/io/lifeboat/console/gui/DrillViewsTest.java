@@ -159,7 +159,7 @@ class DrillViewsTest extends GuiTest {
     assertThat(find("drill-say").isDisabled()).isTrue();
     click("drill-node-n1");
     click("drill-say");
-    until("the diagnosis", () -> words(find("drill-diagnoses")).contains("✓ Correct"));
+    until("the diagnosis", () -> textOf("drill-diagnosis-note").contains("✓ Correct"));
     until("the last task", () -> isThere("drill-task-restore"));
     assertThat(textOf("drill-missing-restore")).startsWith("Not yet: n1 ");
     assertThat(find("drill-checklist-data").getAccessibleText()).contains("(not checked)");
@@ -272,7 +272,7 @@ class DrillViewsTest extends GuiTest {
     }
     press(KeyCode.SPACE);
 
-    until("the diagnosis", () -> words(find("drill-diagnoses")).contains("✓ Correct"));
+    until("the diagnosis", () -> textOf("drill-diagnosis-note").contains("✓ Correct"));
     assertThat(typedKind()).isEmpty();
     assertThat(onFx(() -> find("drill-kind").isFocused())).as("A still acknowledges").isFalse();
   }
@@ -494,6 +494,28 @@ class DrillViewsTest extends GuiTest {
     press(KeyCode.ESCAPE);
     click("drill-page-catalogue");
     until("it is in the list", () -> drills.entries().getLast().drill().id().equals("mine"));
+  }
+
+  @Test
+  void lowPanelFoldsAllButCurrentTasksAndUnfoldsOnRequest() throws Exception {
+    openPane(340, 440);
+    begin();
+    assertThat(isThere("drill-story")).as("while there is nothing to do").isTrue();
+    breakIt();
+    cluster.submit(new ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
+    until("the done task as a line", () -> isThere("drill-summary-acknowledge"));
+    assertThat(words(find("drill-task-acknowledge"))).isEqualTo("✓ You acknowledged the alarm.\n");
+    assertThat(List.of("drill-story", "drill-checklist-margin", "drill-stage-serve"))
+        .noneMatch(this::isThere);
+    assertThat(textOf("drill-checklist-fold")).isEqualTo("Checklist: 2 of 5 met");
+
+    click("drill-summary-serve");
+    until("its points", () -> isThere("drill-stage-serve"));
+    focus("drill-briefing");
+    press(KeyCode.SPACE);
+    until("the story", () -> isThere("drill-story"));
+    click("drill-checklist-fold");
+    until("the checklist", () -> isThere("drill-checklist-margin"));
   }
 
   @Test

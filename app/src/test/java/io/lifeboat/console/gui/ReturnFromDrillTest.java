@@ -29,6 +29,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 import org.fxmisc.richtext.CodeArea;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -130,6 +131,53 @@ class ReturnFromDrillTest extends GuiTest {
     click("drill-leave-end");
     await("the debrief alone", () -> isThere("debrief-end") && !isThere("drill-leave-question"));
     assertThat(onFx(() -> textOf("debrief-end"))).isEqualTo("The trainee finished the drill.");
+  }
+
+  @Test
+  void closingDuringDrillAsksAndSecondRequestQuits() throws Exception {
+    openConsole(FIVE);
+    size(1280, 640);
+    startDrill();
+    click("drill-begin");
+    await("the running drill", () -> isThere("drill-task-serve"));
+
+    requestClose();
+    await("the focus on Cancel", () -> find("window-cancel").isFocused());
+    assertThat(onFx(() -> textOf("window-question"))).contains("without a score");
+    shot("drill-quit");
+    press(KeyCode.ESCAPE);
+    await("the drill again", () -> !isThere("window-question") && isThere("drill-finish"));
+
+    requestClose();
+    await("the question again", () -> isThere("window-question"));
+    requestClose();
+    await("the end", () -> !stage().isShowing());
+    assertThat(folder.resolve("data").resolve("drills.jsonl")).doesNotExist();
+  }
+
+  @Test
+  void questionAboutClosingEndsWithDrill() throws Exception {
+    openConsole(FIVE);
+    startDrill();
+    click("drill-begin");
+    await("the running drill", () -> isThere("drill-task-serve"));
+    requestClose();
+    await("the question", () -> isThere("window-question"));
+    click("drill-finish");
+    click("drill-finish-confirm");
+    await("the debrief alone", () -> isThere("debrief-end") && !isThere("window-question"));
+    await("the score", () -> Files.exists(folder.resolve("data").resolve("drills.jsonl")));
+
+    requestClose();
+    await("the end", () -> !stage().isShowing());
+  }
+
+  private void requestClose() throws Exception {
+    onFx(
+        () -> {
+          stage().fireEvent(new WindowEvent(stage(), WindowEvent.WINDOW_CLOSE_REQUEST));
+          return null;
+        });
   }
 
   @Test

@@ -6,7 +6,9 @@ import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
+import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.DeploymentMsg;
+import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
@@ -97,6 +99,7 @@ public final class ConsoleWindow implements Navigator {
   private final FrameLoop frames;
   private final Optional<ClassBanner> classBanner;
   private final Optional<PolicyController> policies;
+  private @Nullable Confirmation quitQuestion;
   private final StackPane root = new StackPane();
   private Stage stage = new Stage();
 
@@ -377,6 +380,26 @@ public final class ConsoleWindow implements Navigator {
 
   /** Asks a question that concerns the whole window. It is visible in a presentation too. */
   public void confirm(Text text, MessageKey verb, Runnable action) {
+    ask(text, verb, action);
+  }
+
+  /** Quits, but asks first while a drill is running. A second request needs no answer. */
+  public void confirmQuit(Runnable quit) {
+    if (!isDrillRunning() || (quitQuestion != null && quitQuestion.isVisible())) {
+      quit.run();
+    } else {
+      boolean isGuest = role instanceof WindowRole.TeamMember;
+      quitQuestion =
+          ask(Text.of(isGuest ? DrillMsg.QUIT_ASK_TEAM : DrillMsg.QUIT_ASK), ClassMsg.QUIT, quit);
+    }
+  }
+
+  private boolean isDrillRunning() {
+    DrillController drills = role.drills();
+    return drills != null && drills.isRunning();
+  }
+
+  private Confirmation ask(Text text, MessageKey verb, Runnable action) {
     Confirmation question = new Confirmation("window", i18n);
     if (overlays.layer().isInView().get()) {
       overlays.showQuestion(question, List.of());
@@ -384,6 +407,7 @@ public final class ConsoleWindow implements Navigator {
       body.setTop(question);
     }
     question.ask(text, verb, action);
+    return question;
   }
 
   /** Whether faults can be locked, which only instructors and presenters may do. */
@@ -546,6 +570,9 @@ public final class ConsoleWindow implements Navigator {
               body.setCover(drills.showCover());
             });
     classBanner.ifPresent(ClassBanner::show);
+    if (quitQuestion != null && !isDrillRunning()) {
+      quitQuestion.close();
+    }
   }
 
   private boolean hidesCluster() {

@@ -16,7 +16,6 @@ import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Deck;
 import io.lifeboat.console.ui.kit.control.Lazy;
-import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.panel.Page;
@@ -31,6 +30,7 @@ import io.lifeboat.console.ui.pages.drills.InstructorPanel;
 import io.lifeboat.console.ui.pages.drills.TerminalOnlyPage;
 import io.lifeboat.console.ui.shell.frame.Panels;
 import io.lifeboat.console.ui.side.SideTabs;
+import io.lifeboat.console.ui.side.node.SelectedNodeBar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +74,7 @@ final class DrillUiCoordinator {
     if (role instanceof WindowRole.Instructor instructor) {
       addInstructorTab(side, instructor.exercise());
     } else if (role.isTrainee()) {
-      addTasks(side, context.display());
+      addTasks(side, context);
     } else {
       // The palette and the tour can start a drill before the page has been opened.
       drills.refresh();
@@ -128,15 +128,28 @@ final class DrillUiCoordinator {
     side.select(panel.id());
   }
 
-  private void addTasks(Deck side, Display display) {
+  private void addTasks(Deck side, ViewContext context) {
     boolean isLed = role instanceof WindowRole.TeamMember;
     DrillPanel tasks = new DrillPanel(drills, i18n);
     if (isLed) {
       tasks.setPlaceholder(InstructorMsg.WAITING);
     }
-    display.addPickListener(tasks::selectNode);
+    context.display().addPickListener(tasks::selectNode);
+    SelectedNodeBar node =
+        new SelectedNodeBar(
+            context, _ -> context.navigator().showMessage(i18n.text(DrillMsg.FAULTS_NOT_YOURS)));
+    tasks.setNodeActions(node);
     MessageKey name = isLed ? InstructorMsg.EXERCISE : DrillMsg.MARK_DRILL;
-    panels.add(side, Panel.of(SideTabs.DRILL, name, () -> tasks, (_, _) -> tasks.show()));
+    panels.add(
+        side,
+        Panel.of(
+            SideTabs.DRILL,
+            name,
+            () -> tasks,
+            (_, state) -> {
+              node.show(state);
+              tasks.show();
+            }));
     side.select(SideTabs.DRILL);
     Runnable open =
         () -> {

@@ -1,7 +1,6 @@
 package io.lifeboat.console.ui.pages.drills;
 
 import io.lifeboat.console.application.text.EnumNames;
-import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
@@ -13,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
@@ -25,12 +25,12 @@ final class ChecklistView extends VBox {
   private final I18n i18n;
   private final List<Row> rows;
 
-  ChecklistView(String id, MessageKey heading, I18n i18n) {
+  ChecklistView(String id, Node heading, I18n i18n) {
     this.i18n = i18n;
     setId(id);
     getStyleClass().add("checklist");
     rows = Stream.of(Checklist.Kind.values()).map(kind -> new Row(id, kind)).toList();
-    getChildren().add(Labels.line(i18n.bind(heading), "checklist-heading"));
+    getChildren().add(heading);
     getChildren().addAll(rows);
   }
 
@@ -45,6 +45,11 @@ final class ChecklistView extends VBox {
       Labels.setShown(row, item.isPresent());
       item.ifPresent(shown -> row.show(shown, hasDetail.test(shown.state()), i18n));
     }
+  }
+
+  /** Leaves only the heading. */
+  void fold() {
+    rows.forEach(row -> Labels.setShown(row, false));
   }
 
   private static final class Row extends HBox {

@@ -51,8 +51,8 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The debrief of a finished drill. It opens with the checklist, the clients' chart and three
- * lessons. The timeline, the score, the tasks and the actions are further tabs.
+ * The debrief of a finished drill. It opens with three lessons, the checklist and the clients'
+ * chart. The timeline, the score, the tasks and the actions are further tabs.
  */
 public final class DebriefView extends BorderPane {
   private static final String RESULT = "debrief-result";
@@ -118,7 +118,11 @@ public final class DebriefView extends BorderPane {
     empty.setId("debrief-empty");
     picture = new DebriefCanvas(i18n, appearance, true);
     clients = new DebriefCanvas(i18n, appearance, false);
-    checklist = new ChecklistView("debrief-checklist", ChecklistMsg.HEADING, i18n);
+    checklist =
+        new ChecklistView(
+            "debrief-checklist",
+            Labels.line(i18n.bind(ChecklistMsg.HEADING), "checklist-heading"),
+            i18n);
     again = new ActionButton("debrief-again", () -> repeat(true));
     other = new ActionButton("debrief-other", () -> repeat(false));
     next = new ActionButton("debrief-next", this::startNext);
@@ -155,7 +159,7 @@ public final class DebriefView extends BorderPane {
   private ScrollPane createResultTab() {
     VBox chart = Boxes.stretched(new VBox(4, clients, account));
     chart.setPrefWidth(720);
-    return wrapInScrollPane(Boxes.row("debrief-result", checklist, chart), evidence, lessons);
+    return wrapInScrollPane(lessons, Boxes.row("debrief-result", checklist, chart), evidence);
   }
 
   private static ScrollPane wrapInScrollPane(Node... parts) {

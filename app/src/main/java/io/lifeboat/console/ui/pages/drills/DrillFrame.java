@@ -60,6 +60,7 @@ public final class DrillFrame extends HBox {
     setMinWidth(0);
     pause = new PauseButton(drills, i18n);
     title.setWrapText(true);
+    title.setMinWidth(USE_PREF_SIZE);
     task.setWrapText(true);
     task.setTooltip(wholeTask);
     task.setPrefWidth(0);

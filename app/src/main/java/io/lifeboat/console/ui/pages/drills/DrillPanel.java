@@ -25,11 +25,13 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
@@ -38,15 +40,16 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trainee's view of a drill: story, remaining time, tasks, checklist and the diagnosis form. It
- * does not reveal the faults.
+ * The trainee's view of a drill: the current tasks first, then the others, the briefing and the
+ * checklist, which fold in a low window. It does not reveal the faults.
  */
 public final class DrillPanel extends BorderPane {
 
-  /** The heights, in font sizes, that leave room for a task next to the checklist's details. */
-  private static final double HEIGHT_FOR_ALL_DETAILS = 34;
+  /** The height, in font sizes, that leaves room for the checklist next to the current tasks. */
+  private static final double HEIGHT_FOR_CHECKLIST = 40;
 
-  private static final double HEIGHT_FOR_OPEN_DETAILS = 26;
+  /** The height, in font sizes, from which nothing needs to be folded or shortened. */
+  private static final double HEIGHT_FOR_EVERYTHING = 54;
 
   private final DrillController drills;
   private final I18n i18n;
@@ -54,9 +57,12 @@ public final class DrillPanel extends BorderPane {
   private final Label story = Labels.wrapping();
   private final Label state = Labels.wrapping("drill-state");
   private final Label otherTeam = Labels.wrapping("drill-state");
-  private final Label tasksHead;
+  private final FoldLine briefingLine = new FoldLine("drill-briefing");
+  private final VBox briefing;
+  private final FoldLine checklistLine = new FoldLine("drill-checklist-fold");
+  private final StackPane nodeActions = new StackPane();
   private final VBox current = Boxes.column("drill-tasks");
-  private final VBox tasks = Boxes.column("drill-tasks");
+  private final VBox tasks = new VBox();
   private final ScrollPane scroll;
   private final DiagnosisForm diagnosis;
   private final NamePrompt name;
@@ -88,13 +94,16 @@ public final class DrillPanel extends BorderPane {
     otherTeam.setId("drill-other-team");
     diagnosis = new DiagnosisForm(drills, i18n, this::askToPostpone);
     given.setId("drill-diagnoses");
-    finish = new ActionButton("drill-finish", this::askToFinish);
+    finish = new ActionButton("drill-finish", this::askToFinish, "small");
     finish.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
-    checklist = new ChecklistView("drill-checklist", ChecklistMsg.HEADING_RUNNING, i18n);
+    checklist = new ChecklistView("drill-checklist", checklistLine, i18n);
+    checklistLine.setMaxWidth(USE_PREF_SIZE);
+    checklistLine.setOnAction(_ -> show());
     goals = Boxes.styled(new StackPane(checklist, finish), "drill-finish");
     confirmation = new Confirmation("drill-finish", i18n);
     confirmation.setOnClose(this::show);
-    tasksHead = Labels.bound(i18n.bind(DrillMsg.TASKS), "column-head");
+    briefingLine.textProperty().bind(i18n.bind(DrillMsg.BRIEFING));
+    briefingLine.setOnAction(_ -> show());
     name = new NamePrompt(drills, i18n);
     terminal = new TerminalLine(i18n);
     rules.setId("drill-rules");
@@ -105,24 +114,14 @@ public final class DrillPanel extends BorderPane {
       next.button().getStyleClass().add("kit-primary");
       next.getStyleClass().add("drill-next-step");
     }
-    VBox content =
-        Boxes.column(
-            "drill-content",
-            otherTeam,
-            current,
-            name,
-            title,
-            story,
-            terminal,
-            rules,
-            tasksHead,
-            tasks,
-            given);
+    briefing = Boxes.column("drill-tasks", title, story, rules, name);
+    VBox folded = new VBox(tasks, briefingLine, briefing);
+    VBox content = Boxes.column("drill-content", otherTeam, current, terminal, folded, given);
     scroll = LiveScrollPane.vertical(content);
     scroll.setId("drill-scroll");
     setTop(state);
     setCenter(scroll);
-    setBottom(new VBox(goals, confirmation, diagnosis, begin, again));
+    setBottom(new VBox(goals, confirmation, diagnosis, nodeActions, begin, again));
     i18n.languageProperty().addListener((o, was, is) -> resetContent());
     show();
   }
@@ -131,6 +130,11 @@ public final class DrillPanel extends BorderPane {
   void makeReadOnly() {
     watching = true;
     show();
+  }
+
+  /** Keeps these actions in sight below the tasks while the drill runs. */
+  public void setNodeActions(Node actions) {
+    nodeActions.getChildren().setAll(actions);
   }
 
   /** Sets the placeholder shown while there is no drill. */
@@ -172,10 +176,10 @@ public final class DrillPanel extends BorderPane {
   public void show() {
     DrillStatus status = drills.status();
     Labels.setShown(story, status != null);
-    Labels.setShown(
-        tasksHead, status != null && status.tasks().stream().anyMatch(task -> rank(task) > 0));
     showNextStep(status);
     boolean running = status != null && status.phase() == Phase.RUNNING;
+    showBriefing(running && status != null ? status : null);
+    Labels.setShown(nodeActions, running && !confirmation.isVisible());
     Labels.setShown(
         diagnosis,
         running
@@ -187,7 +191,12 @@ public final class DrillPanel extends BorderPane {
         otherTeam, i18n, running && status != null ? status.outstanding().otherTeam() : null);
     Labels.setShown(terminal, status != null && status.workplace() != Workplace.CONSOLE);
     Labels.setShown(state, !running || watching); // A trainee has the clock above the page.
-    name.show(!watching && (status == null ? waiting != null : status.phase() != Phase.OVER));
+    // A trainee who starts the clock without a name is not asked again. A team has no briefing.
+    boolean hasDeclined = running && waiting == null && drills.needsName();
+    name.show(
+        !watching
+            && !hasDeclined
+            && (status == null ? waiting != null : status.phase() != Phase.OVER));
     if (status == null) {
       MessageKey instead = waiting;
       title.setText(i18n.text(instead == null ? DrillMsg.NO_DRILL : InstructorMsg.EXERCISE));
@@ -200,7 +209,7 @@ public final class DrillPanel extends BorderPane {
       story.setText(status.story().in(i18n.language()));
       state.setText(i18n.text(ProgressFormatter.describeState(status)));
       showTasks(status);
-      checklist.show(status.checklist(), this::hasRoomForDetail);
+      showChecklist(status);
       diagnosis.show(status.choices(), status.nodes(), status.mayPostpone());
       diagnosis.showResult(currentAnswer(status));
       showDiagnoses(status);
@@ -213,9 +222,34 @@ public final class DrillPanel extends BorderPane {
     finish.show(i18n, DrillMsg.FINISH, DrillMsg.FINISH_MEANS, running);
   }
 
-  private boolean hasRoomForDetail(Checklist.State item) {
-    return getHeight() / story.getFont().getSize()
-        >= (item.allowsPass() ? HEIGHT_FOR_ALL_DETAILS : HEIGHT_FOR_OPEN_DETAILS);
+  private boolean isAtLeast(double heightInFontSizes) {
+    return getHeight() >= heightInFontSizes * state.getFont().getSize();
+  }
+
+  /** Whether the trainee still waits for the first task that has a time limit. */
+  private static boolean awaitsFirstTask(DrillStatus status) {
+    return status.tasks().stream().allMatch(task -> task.dueMicros() == null);
+  }
+
+  /** The briefing folds only while a drill is running. */
+  private void showBriefing(@Nullable DrillStatus running) {
+    briefingLine.suggest(
+        running == null || awaitsFirstTask(running) || isAtLeast(HEIGHT_FOR_EVERYTHING));
+    Labels.setShown(briefingLine, running != null);
+    Labels.setShown(briefing, running == null || briefingLine.isSelected());
+  }
+
+  private void showChecklist(DrillStatus status) {
+    Checklist list = status.checklist();
+    long met = list.items().size() - list.unmet().count();
+    checklistLine.setText(i18n.text(ChecklistMsg.HEADING_RUNNING, met, list.items().size()));
+    checklistLine.suggest(
+        isAtLeast(HEIGHT_FOR_CHECKLIST) || status.outstanding().awaitsChecklist());
+    if (checklistLine.isSelected() && !confirmation.isVisible()) {
+      checklist.show(list, item -> !item.allowsPass() || isAtLeast(HEIGHT_FOR_EVERYTHING));
+    } else {
+      checklist.fold();
+    }
   }
 
   private void showNextStep(@Nullable DrillStatus status) {
@@ -243,17 +277,18 @@ public final class DrillPanel extends BorderPane {
           task,
           status.outstanding().byTask().get(id),
           status.nowMicros(),
-          status.phase() == Phase.RUNNING && !watching);
+          status.phase() == Phase.RUNNING && !watching,
+          awaitsFirstTask(status) || isAtLeast(HEIGHT_FOR_EVERYTHING));
     }
-    // Open tasks come before the story, newest first, so that a new one is always visible.
+    // The newest task comes first, so that a new one is always visible.
     List<TaskCard> open =
-        cardsOf(
-            status.tasks().stream().filter(task -> rank(task) == 0).sorted(TaskState.URGENT_FIRST));
+        cardsOf(status.tasks().stream().filter(TaskCard::isCurrent).sorted(TaskState.URGENT_FIRST));
     List<TaskCard> others =
         cardsOf(
             status.tasks().stream()
-                .filter(task -> rank(task) > 0)
-                .sorted(DrillPanel::compareByUrgency));
+                .filter(task -> !TaskCard.isCurrent(task))
+                .sorted(Comparator.comparing(task -> !task.stage().isOver())));
+    Labels.setShown(current, !open.isEmpty());
     if (!current.getChildren().equals(open)) {
       current.getChildren().setAll(open);
       scroll.setVvalue(0);
@@ -271,23 +306,18 @@ public final class DrillPanel extends BorderPane {
     return task.task().id().equals(id);
   }
 
-  private static int compareByUrgency(TaskState one, TaskState other) {
-    return Integer.compare(rank(one), rank(other));
-  }
-
-  private static int rank(TaskState task) {
-    Long due = task.dueMicros();
-    if (task.stage() == Stage.OPEN && due != null) {
-      return 0;
-    }
-    return task.stage().isOver() ? 2 : 1;
-  }
-
+  /** Lists the diagnoses, except the one whose verdict the form shows. */
   private void showDiagnoses(DrillStatus status) {
-    if (status.diagnoses().equals(shownDiagnoses)) {
+    List<Diagnosis> all = status.diagnoses();
+    List<Diagnosis> earlier =
+        diagnosis.isVisible() && currentAnswer(status) != null
+            ? all.subList(0, all.size() - 1)
+            : all;
+    Labels.setShown(given, !earlier.isEmpty());
+    if (earlier.equals(shownDiagnoses)) {
       return;
     }
-    shownDiagnoses = status.diagnoses();
+    shownDiagnoses = earlier;
     given.getChildren().setAll(shownDiagnoses.stream().map(this::diagnosisLabel).toList());
   }
 

@@ -9,22 +9,27 @@ import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
 import io.lifeboat.console.ui.kit.control.ActionButton;
+import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** One task with its points, time limit and hints. */
+/** One task with its points, time limit and hints. Unless it is current, it folds to a line. */
 final class TaskCard extends VBox {
   private static final PseudoClass OPEN = PseudoClass.getPseudoClass("open");
   private static final PseudoClass LATE = PseudoClass.getPseudoClass("late");
 
   private final I18n i18n;
+  private final FoldLine summary;
+  private final VBox body;
   private final Label cue = Labels.wrapping("drill-cue");
   private final Tooltip requirement = new Tooltip();
   private final Label stage = Labels.wrapping("drill-stage");
@@ -37,14 +42,18 @@ final class TaskCard extends VBox {
   TaskCard(String id, DrillController drills, I18n i18n) {
     this.i18n = i18n;
     setId("drill-task-" + id);
-    getStyleClass().add("drill-task");
+    summary = new FoldLine("drill-summary-" + id);
+    summary.setTooltip(Tooltips.bound(summary.textProperty()));
     stage.setId("drill-stage-" + id);
     missing.setId("drill-missing-" + id);
     confirmation = new Confirmation("drill-hint-" + id, i18n);
-    hint = new ActionButton("drill-hint-" + id, () -> askForHint(() -> drills.takeHint(id)));
+    hint =
+        new ActionButton("drill-hint-" + id, () -> askForHint(() -> drills.takeHint(id)), "small");
     confirmation.setOnClose(() -> Labels.setShown(hint, true));
     cue.setTooltip(requirement);
-    getChildren().addAll(cue, missing, stage, hints, hint, confirmation);
+    HBox foot = Boxes.centredRow(6, Boxes.stretched(stage), Boxes.uncut(hint));
+    body = Boxes.column("drill-task", cue, missing, hints, foot, confirmation);
+    getChildren().addAll(summary, body);
   }
 
   private void askForHint(Runnable take) {
@@ -53,15 +62,26 @@ final class TaskCard extends VBox {
     Labels.setShown(hint, false);
   }
 
-  void show(TaskState task, @Nullable Text lack, long nowMicros, boolean running) {
+  /** Whether the trainee has to act on this task now. */
+  static boolean isCurrent(TaskState task) {
+    return task.stage() == Stage.OPEN && task.dueMicros() != null;
+  }
+
+  /**
+   * Updates the card.
+   *
+   * @param mayWrap whether there is room for a summary of several lines
+   */
+  void show(TaskState task, @Nullable Text lack, long nowMicros, boolean running, boolean mayWrap) {
     Labels.showOrHide(missing, i18n, lack == null ? null : Text.of(DrillMsg.MISSING, lack));
     cue.setText(task.task().cue().words().in(i18n.language()));
     requirement.setText(i18n.text(DrillFormatter.requirement(task.task())));
     setAccessibleHelp(requirement.getText());
     stage.setText(i18n.text(ProgressFormatter.describeTask(task, nowMicros)));
     Long due = task.dueMicros();
-    pseudoClassStateChanged(OPEN, task.stage() == Stage.OPEN && due != null);
-    pseudoClassStateChanged(LATE, task.stage() == Stage.OPEN && due != null && nowMicros > due);
+    body.pseudoClassStateChanged(OPEN, isCurrent(task));
+    body.pseudoClassStateChanged(LATE, isCurrent(task) && due != null && nowMicros > due);
+    showSummary(task, mayWrap);
     List<DrillTask.Hint> all = task.task().hints();
     List<String> read =
         all.stream().limit(task.hints()).map(each -> each.words().in(i18n.language())).toList();
@@ -77,5 +97,21 @@ final class TaskCard extends VBox {
     }
     Labels.setShown(hint, more && !confirmation.isVisible());
     setAccessibleText(String.join(" ", cue.getText(), missing.getText(), stage.getText()));
+  }
+
+  private void showSummary(TaskState task, boolean mayWrap) {
+    summary.setText(
+        task.isCompleted()
+            ? stage.getText()
+            : task.stage() == Stage.MISSED
+                ? i18n.text(DrillMsg.SUMMARY_MISSED, cue.getText())
+                : cue.getText());
+    summary.setWrapText(mayWrap || summary.isSelected());
+    Labels.setTroubled(summary, task.stage() == Stage.MISSED);
+    Labels.setShown(summary, !isCurrent(task));
+    Labels.setShown(body, isCurrent(task) || summary.isSelected());
+    // The body does not repeat what the summary says.
+    Labels.setShown(cue, isCurrent(task) || task.isCompleted());
+    Labels.setShown(stage, !task.isCompleted());
   }
 }

@@ -32,6 +32,7 @@ final class NodeActions extends GridPane {
   private static final Set<String> DESTRUCTIVE = Set.of("kill", "freeze", "isolate");
   private static final int COLUMNS = 3;
 
+  private final String idPrefix;
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
@@ -45,9 +46,12 @@ final class NodeActions extends GridPane {
   /**
    * Creates the buttons.
    *
+   * @param idPrefix tells these buttons from those in another tab
    * @param onPointed called when the pointer or the focus reaches or leaves a button
    */
-  NodeActions(ViewContext context, Consumer<NodeId> openFaultForm, Runnable onPointed) {
+  NodeActions(
+      String idPrefix, ViewContext context, Consumer<NodeId> openFaultForm, Runnable onPointed) {
+    this.idPrefix = idPrefix;
     display = context.display();
     actions = context.actions();
     i18n = context.i18n();
@@ -58,7 +62,7 @@ final class NodeActions extends GridPane {
     for (int i = 0; i < COMMON.size(); i++) {
       add(createButton(COMMON.get(i)), i % COLUMNS, i / COLUMNS);
     }
-    Buttons.withText(more, "more-actions", i18n.bind(UiMsg.MORE_ACTIONS));
+    Buttons.withText(more, idPrefix + "more-actions", i18n.bind(UiMsg.MORE_ACTIONS));
     more.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
     more.setOnShowing(_ -> fillMenu());
     more.setOnMouseEntered(_ -> point(null));
@@ -72,7 +76,7 @@ final class NodeActions extends GridPane {
   }
 
   private ActionButton createButton(String id) {
-    ActionButton button = new ActionButton("action-" + id, () -> run(id));
+    ActionButton button = new ActionButton(idPrefix + "action-" + id, () -> run(id));
     button.setOnPreview(() -> point(id));
     button
         .hoverProperty()

@@ -78,7 +78,7 @@ public final class NodePanel extends VBox {
     disagreement.setId("face-disagreement");
     preview.setId("face-preview");
     preview.setMaxWidth(Double.MAX_VALUE);
-    buttons = new NodeActions(context, openFaultForm, this::showPreview);
+    buttons = new NodeActions("", context, openFaultForm, this::showPreview);
     terminal.setId("face-terminal");
     terminal.setMaxWidth(Double.MAX_VALUE);
     Labels.showOrHide(terminal, null);
