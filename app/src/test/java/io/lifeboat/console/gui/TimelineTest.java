@@ -2,17 +2,11 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.ui.kit.display.Display;
-import java.util.stream.IntStream;
-import javafx.scene.SnapshotParameters;
-import javafx.scene.canvas.Canvas;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.image.PixelReader;
 import javafx.scene.input.KeyCode;
-import javafx.scene.paint.Color;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -72,18 +66,18 @@ class TimelineTest extends GuiTest {
 
   @Test
   void hoverShowsFactsAtThatMoment() {
-    point(0.5, 1.5 / 6);
+    point(0.5, 0.5 / 6);
     await("who led", () -> facts().contains("n1 is the leader for term 1."));
-    point(0.97, 2.5 / 6);
+    point(0.82, 3.5 / 6);
     await("the killed node", () -> facts().contains("n1: Killed."));
     assertThat(facts()).startsWith("0:01:");
-    point(0.97, 0.5 / 6);
+    point(0.82, 2.5 / 6);
     await("the fault", () -> facts().contains("Fault f1, kill of n1: Verified."));
   }
 
   @Test
   void clickSelectsNodeAndOpensExplanation() {
-    point(0.97, 3.5 / 6);
+    point(0.82, 4.5 / 6);
     clickHere();
     await("the node", () -> N2.equals(display().selected()));
     await("the explanation", () -> isThere("detail-explanation"));
@@ -103,27 +97,10 @@ class TimelineTest extends GuiTest {
     await("following again", this::follows);
     press(KeyCode.HOME);
     await("the whole run", () -> !follows());
-    point(0.3, 1.5 / 6);
+    point(0.3, 0.5 / 6);
     await("the beginning of the run", () -> facts().contains("term 1"));
     press(KeyCode.DOWN);
     await("another node", () -> !N1.equals(display().selected()));
-  }
-
-  @Test
-  void leavesNothingBehindItsScrollBar() throws Exception {
-    size(1280, 640);
-    cluster.submit(new KillNode(NodeId.of(3), 0));
-    cluster.submit(new IsolateNode(N2, 0));
-    await("the scroll bar", () -> find("timeline").lookup(".scroll-bar").isVisible());
-    awaitFrames();
-
-    Canvas canvas = (Canvas) find("timeline").lookup("Canvas");
-    SnapshotParameters transparent = new SnapshotParameters();
-    transparent.setFill(Color.TRANSPARENT);
-    PixelReader pixels = onFx(() -> canvas.snapshot(transparent, null)).getPixelReader();
-    int x = (int) canvas.getWidth() - 2;
-    assertThat(IntStream.range(0, (int) canvas.getHeight()).map(y -> pixels.getArgb(x, y)))
-        .containsOnly(0);
   }
 
   @Test

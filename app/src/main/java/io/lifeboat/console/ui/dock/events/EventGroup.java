@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -83,6 +84,14 @@ record EventGroup(List<ClusterEvent> events) {
             Stream.of(cause), events.reversed().stream().filter(EventGroup::isResult).limit(1))
         .distinct()
         .toList();
+  }
+
+  /** An event's title within a summary, where a list of voters would not fit the line. */
+  static Text briefTitle(ClusterEvent event) {
+    Text title = event.title();
+    return title.key() == FactsMsg.LEADER_ELECTED_WITH
+        ? new Text(FactsMsg.LEADER_ELECTED, title.arguments().subList(0, 2))
+        : title;
   }
 
   private static boolean isResult(ClusterEvent event) {

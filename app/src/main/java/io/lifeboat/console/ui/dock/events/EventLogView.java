@@ -17,6 +17,7 @@ import io.lifeboat.console.ui.kit.control.Foldable;
 import io.lifeboat.console.ui.kit.control.Inputs;
 import io.lifeboat.console.ui.kit.control.Keystrokes;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.display.Clock;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.fx.FxThread;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import javafx.beans.binding.Bindings;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.css.PseudoClass;
@@ -50,6 +52,7 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
@@ -62,9 +65,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.controlsfx.control.textfield.TextFields;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /**
  * The event log, newest last. It follows new events until the user scrolls back. A row opens its
@@ -73,6 +73,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 public final class EventLogView extends BorderPane implements Foldable {
   private static final KeysByName<Category> CATEGORY_NAMES =
       KeysByName.of(Category.class, UiMsg.class, "category-*");
+  private static final double ROW_EMS = 1.55;
   private static final PseudoClass NESTED = PseudoClass.getPseudoClass("nested");
   private static final PseudoClass HEADING = PseudoClass.getPseudoClass("heading");
 
@@ -126,7 +127,7 @@ public final class EventLogView extends BorderPane implements Foldable {
     detailPlace.setContent(detail);
     detailPlace.setFitToWidth(true);
     detailPlace.setMinWidth(240);
-    pane.getItems().add(list);
+    pane.getItems().add(new WholeRows(list));
     setCenter(pane);
     failoverSummary.setId("failover-spread");
     Labels.setShown(failoverTools, false);
@@ -155,6 +156,9 @@ public final class EventLogView extends BorderPane implements Foldable {
     list.setId("occurrence-list");
     list.getStyleClass().add("dense");
     list.setCellFactory(l -> new Cell());
+    count
+        .fontProperty()
+        .subscribe(font -> list.setFixedCellSize(Math.round(font.getSize() * ROW_EMS)));
     showPlaceholder();
     list.getSelectionModel()
         .selectedItemProperty()
@@ -217,7 +221,7 @@ public final class EventLogView extends BorderPane implements Foldable {
   private Region createToolbar() {
     filterField.setId("occurrence-filter");
     Inputs.setPrompt(filterField, i18n.bind(UiMsg.FILTER_PROMPT));
-    filterField.setPrefColumnCount(8);
+    filterField.setPrefColumnCount(7);
     filterField.textProperty().addListener((o, was, is) -> update());
     MenuButton toggles =
         Buttons.withText(new MenuButton(), "event-categories", i18n.bind(UiMsg.EVENT_CATEGORIES));
@@ -231,21 +235,20 @@ public final class EventLogView extends BorderPane implements Foldable {
       categories.put(category, item);
       toggles.getItems().add(item);
     }
-    Buttons.withIcon(
-        onlySelected,
-        "only-selected",
-        MaterialDesignT.TARGET,
-        i18n.bind(UiMsg.FILTER_SELECTED_NODE),
-        "small",
-        "icon-toggle");
+    describe(
+        Buttons.withText(
+            onlySelected,
+            "only-selected",
+            Bindings.createStringBinding(
+                () ->
+                    display.selected() == null
+                        ? i18n.text(UiMsg.FILTER_SELECTED_NODE)
+                        : i18n.text(UiMsg.ONLY_NODE, display.selected()),
+                display.selectedProperty(),
+                i18n.languageProperty())),
+        UiMsg.FILTER_SELECTED_NODE);
     onlySelected.selectedProperty().addListener((o, was, is) -> update());
-    Buttons.withIcon(
-        follow,
-        "follow",
-        MaterialDesignA.ARROW_COLLAPSE_DOWN,
-        i18n.bind(UiMsg.FOLLOW),
-        "small",
-        "icon-toggle");
+    describe(Buttons.withText(follow, "follow", i18n.bind(UiMsg.FOLLOW)), UiMsg.FOLLOW);
     follow.setSelected(true);
     follow
         .selectedProperty()
@@ -256,21 +259,52 @@ public final class EventLogView extends BorderPane implements Foldable {
                 scrollToEnd();
               }
             });
-    Buttons.withIcon(
-        absolute,
-        "absolute-time",
-        MaterialDesignC.CLOCK_OUTLINE,
-        i18n.bind(UiMsg.ABSOLUTE_TIME),
-        "small",
-        "icon-toggle");
+    describe(
+        Buttons.withText(absolute, "absolute-time", i18n.bind(UiMsg.SINCE_START)),
+        UiMsg.ABSOLUTE_TIME);
     absolute.selectedProperty().bindBidirectional(display.absoluteTimeProperty());
     count.setId("occurrence-count");
-    FlowPane flow = new FlowPane(8, 6);
+    FlowPane flow = new FlowPane(6, 4);
     flow.getStyleClass().add("occurrence-bar");
     flow.setRowValignment(VPos.CENTER);
     flow.getChildren()
-        .addAll(topics, filterField, toggles, onlySelected, absolute, follow, count, failoverTools);
+        .addAll(
+            topics,
+            filterField,
+            toggles,
+            onlySelected,
+            absolute,
+            follow,
+            createLegend(),
+            count,
+            failoverTools);
     return flow;
+  }
+
+  private void describe(ToggleButton button, UiMsg meaning) {
+    button.getStyleClass().add("small");
+    button.setTooltip(Tooltips.bound(i18n.bind(meaning)));
+    button.accessibleTextProperty().bind(i18n.bind(meaning));
+  }
+
+  private Region createLegend() {
+    return Boxes.row(
+        "event-legend",
+        showSeverity(new Label(), ClusterEvent.Severity.ABNORMAL),
+        Labels.line(i18n.bind(UiMsg.SEVERITY_ABNORMAL), "muted"),
+        showSeverity(new Label(), ClusterEvent.Severity.NOTICE),
+        Labels.line(i18n.bind(UiMsg.SEVERITY_NOTICE), "muted"));
+  }
+
+  private static Label showSeverity(Label sign, ClusterEvent.Severity severity) {
+    sign.setText(
+        switch (severity) {
+          case NORMAL -> "";
+          case NOTICE -> "◆";
+          case ABNORMAL -> "▲";
+        });
+    sign.getStyleClass().setAll("cell-weight", EnumNames.kebabCase(severity));
+    return sign;
   }
 
   public void showTopic(EventTopic topic) {
@@ -465,6 +499,7 @@ public final class EventLogView extends BorderPane implements Foldable {
   }
 
   private void showCount(int all) {
+    Labels.setShown(count, matching.size() < all || state.droppedEventCount() > 0);
     count.setText(
         state.droppedEventCount() == 0 || topics.selected() == EventTopic.FAILOVERS
             ? i18n.text(UiMsg.OCCURRENCES_COUNT, matching.size(), all)
@@ -524,11 +559,14 @@ public final class EventLogView extends BorderPane implements Foldable {
     private final Label weight = Labels.plain("cell-weight");
     private final Label category = Labels.plain("cell-category");
     private final Label title = Labels.plain("cell-title");
-    private final HBox box = Boxes.centredRow(8, time, weight, category, title);
+    private final Tooltip whole = Tooltips.wrapping();
+    private final HBox box = Boxes.centredRow(6, time, weight, category, title);
 
     Cell() {
       title.setMinWidth(0);
       HBox.setHgrow(title, Priority.ALWAYS);
+      whole.textProperty().bind(title.textProperty());
+      tooltipProperty().bind(title.textTruncatedProperty().map(isCut -> isCut ? whole : null));
       setPrefWidth(0);
       setOnMouseClicked(
           e -> {
@@ -563,7 +601,8 @@ public final class EventLogView extends BorderPane implements Foldable {
                 group.severity(),
                 i18n.text(open ? UiMsg.EVENTS_OPEN : UiMsg.EVENTS_FOLDED, group.events().size()),
                 group.summary().stream()
-                    .map(EventLogView.this::title)
+                    .map(EventGroup::briefTitle)
+                    .map(i18n::text)
                     .collect(Collectors.joining(" ")));
       }
     }
@@ -571,13 +610,7 @@ public final class EventLogView extends BorderPane implements Foldable {
     private void fill(
         ClusterEvent first, ClusterEvent.Severity severity, String kind, String text) {
       time.setText(formatTime(first));
-      weight.setText(
-          switch (severity) {
-            case NORMAL -> "";
-            case NOTICE -> "◆";
-            case ABNORMAL -> "▲";
-          });
-      weight.getStyleClass().setAll("cell-weight", EnumNames.kebabCase(severity));
+      showSeverity(weight, severity);
       category.setText(kind);
       title.setText(text);
       setAccessibleText(time.getText() + " " + category.getText() + " " + title.getText());

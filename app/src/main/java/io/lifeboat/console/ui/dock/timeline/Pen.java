@@ -23,6 +23,7 @@ final class Pen {
   private final TimeWindow window;
   private final double left;
   private final double right;
+  private final double markSize;
   private final Font font;
   private final Font bold;
   private final Map<String, Double> widths;
@@ -46,6 +47,7 @@ final class Pen {
     this.window = window;
     this.left = left;
     this.right = right;
+    this.markSize = Math.round(px * 0.6);
     this.font = Fonts.of(px * 0.86);
     this.bold = Fonts.bold(px * 0.86);
     this.widths = widths.size() > WIDTHS_KEPT ? new HashMap<>() : widths;
@@ -61,6 +63,10 @@ final class Pen {
 
   double right() {
     return right;
+  }
+
+  double markSize() {
+    return markSize;
   }
 
   /** The x coordinate of a moment, which may lie outside the edges. */
@@ -125,29 +131,45 @@ final class Pen {
     }
   }
 
+  /** Like the other marks, it is centred on the point. A negative size makes it point down. */
   void drawTriangle(double x, double y, double size, Color color, boolean filled) {
     double[] xs = {x - size / 2, x + size / 2, x};
-    double[] ys = {y, y, y - size};
-    if (filled) {
-      g.setFill(color);
-      g.fillPolygon(xs, ys, 3);
-    } else {
-      g.setStroke(color);
-      g.setLineWidth(1);
-      g.strokePolygon(xs, ys, 3);
-    }
+    double[] ys = {y + size / 2, y + size / 2, y - size / 2};
+    prepareMark(color, filled);
+    g.fillPolygon(xs, ys, 3);
+    g.strokePolygon(xs, ys, 3);
   }
 
-  void drawSquare(double x, double y, double size, Color color) {
-    g.setFill(color);
-    g.fillRect(x - size / 2, y - size, size, size);
+  void drawRectangle(double x, double y, double width, double height, Color color, boolean filled) {
+    prepareMark(color, filled);
+    g.fillRect(x - width / 2, y - height / 2, width, height);
+    g.strokeRect(x - width / 2, y - height / 2, width, height);
+  }
+
+  void drawCircle(double x, double y, double size, Color color, boolean filled) {
+    prepareMark(color, filled);
+    g.fillOval(x - size / 2, y - size / 2, size, size);
+    g.strokeOval(x - size / 2, y - size / 2, size, size);
+  }
+
+  /** A filled mark has a light rim, which sets it off from the band below it. */
+  private void prepareMark(Color color, boolean filled) {
+    g.setFill(filled ? color : palette.plot());
+    g.setStroke(filled ? palette.plot() : color);
+    g.setLineWidth(filled ? 0.6 : 1.2);
   }
 
   void drawCross(double x, double y, double size, Color color) {
+    double half = size / 2 - 1;
     g.setStroke(color);
     g.setLineWidth(2);
-    g.strokeLine(x - size / 2, y - size, x + size / 2, y);
-    g.strokeLine(x + size / 2, y - size, x - size / 2, y);
+    g.strokeLine(x - half, y - half, x + half, y + half);
+    g.strokeLine(x + half, y - half, x - half, y + half);
+  }
+
+  void drawPlus(double x, double y, double size, Color color) {
+    fill(x - size / 2, x + size / 2, y - 1, 2, color);
+    fill(x - 1, x + 1, y - size / 2, size, color);
   }
 
   double textWidth(String text, boolean isBold) {
@@ -155,43 +177,10 @@ final class Pen {
         (isBold ? "b" : "r") + text, key -> Fonts.width(text, isBold ? bold : font));
   }
 
-  /** Draws the first text that fits between these edges, and returns whether any did. */
-  boolean drawLabel(
-      double x0, double x1, double yMiddle, Color color, boolean isBold, String... texts) {
-    double room = x1 - x0 - 6;
-    for (String text : texts) {
-      if (room > 8 && textWidth(text, isBold) <= room) {
-        drawText(text, x0 + 4, yMiddle, color, isBold, TextAlignment.LEFT);
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Like {@link #drawLabel}, on an opaque background. Muted text is not bold. */
-  void drawLabelWithBackground(
-      double x0,
-      double x1,
-      double yMiddle,
-      double height,
-      Color ground,
-      Color color,
-      String... texts) {
-    double room = x1 - x0 - 10;
-    for (String text : texts) {
-      boolean isBold = !color.equals(palette.muted());
-      double width = textWidth(text, isBold);
-      if (room > 8 && width <= room) {
-        fill(x0 + 2, x0 + 8 + width, yMiddle - height / 2, height, ground);
-        drawText(text, x0 + 5, yMiddle, color, isBold, TextAlignment.LEFT);
-        return;
-      }
-    }
-  }
-
   void drawText(
       String text, double x, double yMiddle, Color color, boolean isBold, TextAlignment align) {
     Canvases.setTextStyle(g, isBold ? bold : font, color, align, VPos.CENTER);
-    g.fillText(text, x, yMiddle);
+    // Lowercase letters lie below the centre of their line.
+    g.fillText(text, x, yMiddle - 1);
   }
 }

@@ -3,7 +3,6 @@ package io.lifeboat.console.ui.dock.timeline;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.timeline.NodeLanes;
-import io.lifeboat.console.application.state.timeline.TimelineState;
 import io.lifeboat.console.ui.dock.timeline.LaneRows.Kind;
 import io.lifeboat.console.ui.dock.timeline.LaneRows.Row;
 import io.lifeboat.console.ui.dock.timeline.TimelinePainter.Frame;
@@ -42,6 +41,13 @@ import org.jspecify.annotations.Nullable;
 public final class TimelineChart extends Region {
   private static final double DRAG_FROM_PX = 3;
   private static final double ZOOM_STEP = 1.25;
+  private static final long LEGEND_KEPT_MICROS = 10_000_000;
+
+  // In sizes of the text.
+  private static final double LOWEST_ROW = 1.05;
+  private static final double LOWEST_STACKED_ROW = 1.3;
+  private static final double HIGHEST_ROW = 3.2;
+  private static final double GUTTER = 4.8;
 
   private final Display display;
   private final I18n i18n;
@@ -56,7 +62,12 @@ public final class TimelineChart extends Region {
   private ConsoleState state;
   private TimeWindow window = TimeWindow.LAST_MINUTE;
   private LaneRows rows = new LaneRows(List.of(), 0);
+  private Frame frame = new Frame(0, 0, 0, 0);
+  private FaultRows faults = FaultRows.SINGLE;
   private int faultRows = 1;
+  private double legendWidth;
+  private long legendPeriod;
+  private @Nullable NodeId shownNode;
   private long paintedSequence = -1;
   private @Nullable Long shownMoment;
   private @Nullable MouseEvent mouse;
@@ -89,6 +100,7 @@ public final class TimelineChart extends Region {
     crosshair.setVisible(false);
     scroll.setOrientation(Orientation.VERTICAL);
     scroll.setVisible(false);
+    scroll.setBlockIncrement(2);
     scroll.valueProperty().addListener((o, was, is) -> requestLayout());
     getChildren().addAll(canvas, crosshair, scroll, tools);
     tools.setFollowing(true);
@@ -109,11 +121,13 @@ public final class TimelineChart extends Region {
     display.absoluteTimeProperty().addListener((o, was, is) -> invalidateLayout());
     display.selectedProperty().addListener((o, was, is) -> invalidateLayout());
     display.momentProperty().addListener((o, was, is) -> invalidateLayout());
+    heightProperty().addListener((o, was, is) -> invalidateLayout());
     sceneProperty().addListener((o, was, is) -> clearHover());
   }
 
   private void invalidateLayout() {
     widths.clear();
+    legendWidth = 0;
     requestLayout();
   }
 
@@ -159,33 +173,53 @@ public final class TimelineChart extends Region {
 
   @Override
   protected void layoutChildren() {
-    double width = getWidth();
-    double height = getHeight();
     double px = Themes.textPx(appearance.textScale());
-    double axis = Math.max(tools.prefHeight(-1) + 2, px * 1.9);
-    double bottom = Math.max(1, height - axis);
-    double gutter = Math.ceil(Math.max(tools.prefWidth(-1) + 6, px * 6.2));
-    Canvases.resize(canvas, width, height);
-    tools.resizeRelocate(2, bottom, tools.prefWidth(-1), axis);
+    double bottom = Math.max(1, getHeight() - Math.max(tools.prefHeight(-1), px * 1.4));
+    Canvases.resize(canvas, getWidth(), getHeight());
+    double toolsWidth = tools.prefWidth(-1);
+    tools.resizeRelocate(getWidth() - toolsWidth - 4, bottom, toolsWidth, getHeight() - bottom);
     layOutRows(bottom, px);
-    boolean tall = rows.height() > bottom + 0.5;
-    scroll.setVisible(tall);
-    double barWidth = tall ? scroll.prefWidth(-1) : 0;
-    scroll.setMax(Math.max(0, rows.height() - bottom));
-    scroll.setVisibleAmount(scroll.getMax() * bottom / Math.max(1, rows.height()));
-    scroll.setValue(tall ? Math.min(scroll.getValue(), scroll.getMax()) : 0);
-    scroll.resizeRelocate(width - barWidth, 0, barWidth, bottom);
-    paint(new Frame(width - barWidth, bottom, gutter, scroll.getValue(), px));
+    // The legend shrinks only now and then, so that the lanes do not jump with every symbol.
+    long period = state.nowMicros() / LEGEND_KEPT_MICROS;
+    legendWidth = period == legendPeriod ? legendWidth : 0;
+    legendPeriod = period;
+    legendWidth = Math.max(legendWidth, toolsWidth + 4);
+    double needed = paint(bottom, px);
+    if (needed > legendWidth) {
+      legendWidth = needed;
+      paint(bottom, px);
+    }
   }
 
   private void layOutRows(double bottom, double px) {
-    TimelineState timeline = state.timeline();
     window = window.advancedTo(state.nowMicros());
     followMoment();
+    List<NodeId> nodes = state.timeline().nodes().stream().map(NodeLanes::node).toList();
+    FaultRows stacked = packFaultRows();
     // Never reduce the number of fault rows, so that lanes do not jump while the user pans.
-    faultRows = Math.max(faultRows, packFaultRows().count());
-    List<NodeId> nodes = timeline.nodes().stream().map(NodeLanes::node).toList();
-    rows = LaneRows.of(nodes, faultRows, bottom, Math.ceil(px * 1.3), Math.ceil(px * 3.2));
+    faultRows = Math.max(faultRows, stacked.count());
+    double most = Math.ceil(px * HIGHEST_ROW);
+    LaneRows all = LaneRows.of(nodes, faultRows, bottom, Math.ceil(px * LOWEST_STACKED_ROW), most);
+    faults = all.hidden() == 0 ? stacked : FaultRows.SINGLE;
+    if (all.hidden() > 0) {
+      all = LaneRows.of(nodes, 1, bottom, Math.ceil(px * LOWEST_ROW), most);
+    }
+    scroll.setVisible(all.hidden() > 0);
+    scroll.setMax(all.hidden());
+    scroll.setVisibleAmount((double) all.hidden() * all.inSight() / all.rows().size());
+    scroll.setValue(Math.min(scroll.getValue(), all.hidden()));
+    followSelection(all);
+    rows = all.from((int) Math.round(scroll.getValue()));
+  }
+
+  /** Scrolls to the lane of a node when it is selected. */
+  private void followSelection(LaneRows all) {
+    NodeId node = display.selected();
+    int index = all.rows().stream().map(Row::node).toList().indexOf(node);
+    if (node != null && !node.equals(shownNode) && index >= 0) {
+      shownNode = node;
+      scroll.setValue(Math.clamp(scroll.getValue(), index - all.inSight() + 1, index));
+    }
   }
 
   private FaultRows packFaultRows() {
@@ -206,9 +240,16 @@ public final class TimelineChart extends Region {
     }
   }
 
-  private void paint(Frame frame) {
-    if (frame.right() - frame.gutter() < 60 || frame.bottom() < 30) {
-      return;
+  /** Paints the lanes and the legend next to them, and returns the width that the legend needs. */
+  private double paint(double bottom, double px) {
+    double legendLeft = getWidth() - legendWidth;
+    double barWidth = scroll.isVisible() ? scroll.prefWidth(-1) : 0;
+    double barLeft = legendLeft - px * 0.6 - barWidth;
+    scroll.resizeRelocate(barLeft, 0, barWidth, rows.height());
+    frame = new Frame(Math.ceil(px * GUTTER), barLeft - 2, rows.height(), px);
+    canvas.getGraphicsContext2D().clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
+    if (frame.right() - frame.gutter() < 60) {
+      return 0;
     }
     paintedSequence = state.lastSequence();
     Pen pen =
@@ -226,16 +267,18 @@ public final class TimelineChart extends Region {
             state.nowMicros(),
             window,
             rows,
-            packFaultRows(),
+            faults,
             origin(),
             display.momentProperty().get(),
             display.selected());
-    new TimelinePainter(canvas.getGraphicsContext2D(), pen, scene, frame, i18n).paint();
-    updateAccessibleText();
+    Legend legend = new Legend(pen, i18n);
+    new TimelinePainter(pen, legend, scene, frame, i18n).paint();
+    updateAccessibleText(legend);
     showHoverDetails();
+    return legend.paint(legendLeft, bottom, Math.ceil(px * LOWEST_ROW));
   }
 
-  private void updateAccessibleText() {
+  private void updateAccessibleText(Legend legend) {
     MomentDescriber words = new MomentDescriber(state.timeline(), state, i18n);
     Row leader = new Row(Kind.LEADERSHIP, null, 0, 0, 0);
     setAccessibleText(
@@ -243,7 +286,8 @@ public final class TimelineChart extends Region {
             TimelineMsg.ACCESSIBLE,
             formatTime((long) window.fromMicros()),
             formatTime((long) window.toMicros()),
-            String.join(" ", words.describe(leader, state.nowMicros()))));
+            String.join(" ", words.describe(leader, state.nowMicros())),
+            legend.words()));
   }
 
   private @Nullable Long origin() {
@@ -257,13 +301,11 @@ public final class TimelineChart extends Region {
   // The moment under the mouse
 
   private double left() {
-    double px = Themes.textPx(appearance.textScale());
-    return Math.ceil(Math.max(tools.prefWidth(-1) + 6, px * 6.2));
+    return frame.gutter();
   }
 
   private double right() {
-    double bar = scroll.isVisible() ? scroll.getWidth() : 0;
-    return getWidth() - bar - Themes.textPx(appearance.textScale()) * 0.6;
+    return frame.right();
   }
 
   private double microsAt(double x) {
@@ -273,10 +315,6 @@ public final class TimelineChart extends Region {
   /** Pixels per microsecond. */
   private double pixelsPerMicro() {
     return Math.max(1, right() - left()) / window.spanMicros();
-  }
-
-  private Optional<Row> rowAt(double y) {
-    return y > tools.getLayoutY() ? Optional.empty() : rows.at(y + scroll.getValue());
   }
 
   private void onMouseMoved(MouseEvent e) {
@@ -296,7 +334,7 @@ public final class TimelineChart extends Region {
       card.hide();
       return;
     }
-    Optional<Row> row = rowAt(at.getY());
+    Optional<Row> row = rows.at(at.getY());
     boolean onLanes = at.getX() >= left() && at.getX() <= right() && row.isPresent();
     crosshair.setVisible(onLanes);
     if (!onLanes) {
@@ -306,7 +344,7 @@ public final class TimelineChart extends Region {
     crosshair.setStartX(at.getX());
     crosshair.setEndX(at.getX());
     crosshair.setStartY(0);
-    crosshair.setEndY(Math.min(tools.getLayoutY(), rows.height() - scroll.getValue()));
+    crosshair.setEndY(rows.height());
     long micros = (long) microsAt(at.getX());
     MomentFinder finder = new MomentFinder(state, i18n, 1 / pixelsPerMicro());
     String facts =
@@ -339,14 +377,14 @@ public final class TimelineChart extends Region {
 
   private void onMouseReleased(MouseEvent e) {
     if (!dragging && e.getButton() == MouseButton.PRIMARY) {
-      rowAt(e.getY()).ifPresent(row -> onRowClicked(row, e));
+      rows.at(e.getY()).ifPresent(row -> onRowClicked(row, e));
     }
     dragging = false;
   }
 
   private void onRowClicked(Row row, MouseEvent e) {
     NodeId node = row.node();
-    if (node != null) {
+    if (node != null && e.getX() <= right()) {
       display.selectedProperty().set(node);
     }
     if (e.getX() >= left() && e.getX() <= right()) {
@@ -361,8 +399,9 @@ public final class TimelineChart extends Region {
     if (e.getDeltaY() == 0 && e.getDeltaX() == 0) {
       return;
     }
-    if (e.getX() < left() && scroll.isVisible()) {
-      scroll.setValue(Math.clamp(scroll.getValue() - e.getDeltaY(), 0, scroll.getMax()));
+    if ((e.getX() < left() || e.getX() > right()) && scroll.isVisible()) {
+      double lanes = e.getDeltaY() * rows.inSight() / rows.height();
+      scroll.setValue(Math.clamp(scroll.getValue() - lanes, 0, scroll.getMax()));
     } else if (e.getDeltaY() == 0 || e.isShiftDown()) {
       double moved = e.getDeltaX() == 0 ? e.getDeltaY() : e.getDeltaX();
       showRange(window.pan(-moved / pixelsPerMicro(), state.nowMicros()));

@@ -1,20 +1,18 @@
 package io.lifeboat.console.ui.dock.timeline;
 
 import io.lifeboat.console.ui.kit.control.Buttons;
+import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.TimelineMsg;
 import java.util.function.Consumer;
 import javafx.geometry.Pos;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.Ikon;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/**
- * The buttons below the lane names: follow the present, zoom out, zoom in and show the whole run.
- */
+/** The buttons below the legend: follow the present, zoom out, zoom in and show the whole run. */
 final class TimelineTools extends HBox {
   private final I18n i18n;
   private final ToggleButton follow = new ToggleButton();
@@ -26,14 +24,9 @@ final class TimelineTools extends HBox {
     setId("timeline-tools");
     getStyleClass().add("timeline-tools");
     setAlignment(Pos.CENTER_LEFT);
-    Buttons.withIcon(
-        follow,
-        "timeline-follow",
-        MaterialDesignA.ARROW_COLLAPSE_RIGHT,
-        i18n.bind(TimelineMsg.FOLLOW_NOW),
-        "small",
-        "icon-toggle");
-    getChildren().add(follow);
+    addWord(
+        Buttons.withText(follow, "timeline-follow", i18n.bind(TimelineMsg.NOW)),
+        TimelineMsg.FOLLOW_NOW);
     follow
         .selectedProperty()
         .addListener(
@@ -42,10 +35,18 @@ final class TimelineTools extends HBox {
                 onFollow.accept(is);
               }
             });
-    addButton("timeline-zoom-out", TimelineMsg.ZOOM_OUT, MaterialDesignM.MINUS, out);
-    addButton("timeline-zoom-in", TimelineMsg.ZOOM_IN, MaterialDesignP.PLUS, in);
+    addWord(
+        Buttons.of("timeline-all", i18n.bind(TimelineMsg.ALL), wholeRun), TimelineMsg.WHOLE_RUN);
     addButton(
-        "timeline-all", TimelineMsg.WHOLE_RUN, MaterialDesignA.ARROW_EXPAND_HORIZONTAL, wholeRun);
+        "timeline-zoom-out", TimelineMsg.ZOOM_OUT, MaterialDesignM.MAGNIFY_MINUS_OUTLINE, out);
+    addButton("timeline-zoom-in", TimelineMsg.ZOOM_IN, MaterialDesignM.MAGNIFY_PLUS_OUTLINE, in);
+  }
+
+  private void addWord(ButtonBase button, TimelineMsg meaning) {
+    button.getStyleClass().addAll("small", "icon-toggle");
+    button.setTooltip(Tooltips.bound(i18n.bind(meaning)));
+    button.accessibleTextProperty().bind(i18n.bind(meaning));
+    getChildren().add(button);
   }
 
   private void addButton(String id, TimelineMsg name, Ikon icon, Runnable run) {

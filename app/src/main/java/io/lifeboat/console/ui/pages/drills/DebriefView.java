@@ -361,7 +361,7 @@ public final class DebriefView extends BorderPane {
     }
     card.getStyleClass().addAll("lesson", lesson.kind().name().toLowerCase(Locale.ROOT));
     card.setMinWidth(0);
-    card.setPrefWidth(isRule ? 360 : 240);
+    card.setPrefWidth(isRule ? 480 : 240);
     HBox.setHgrow(card, Priority.ALWAYS);
     return card;
   }

@@ -244,8 +244,10 @@ public final class DrillPanel extends BorderPane {
     long met = list.items().size() - list.unmet().count();
     checklistLine.setText(i18n.text(ChecklistMsg.HEADING_RUNNING, met, list.items().size()));
     checklistLine.suggest(
-        isAtLeast(HEIGHT_FOR_CHECKLIST) || status.outstanding().awaitsChecklist());
-    if (checklistLine.isSelected() && !confirmation.isVisible()) {
+        isAtLeast(HEIGHT_FOR_CHECKLIST)
+            || status.outstanding().awaitsChecklist()
+            || confirmation.isVisible());
+    if (checklistLine.isSelected()) {
       checklist.show(list, item -> !item.allowsPass() || isAtLeast(HEIGHT_FOR_EVERYTHING));
     } else {
       checklist.fold();

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.narration.NodeFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.context.ViewContext;
+import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
@@ -28,15 +29,18 @@ public final class SelectedNodeBar extends VBox {
     setId("selected-node");
     name.setId("selected-node-name");
     buttons = new NodeActions("selected-", context, openFaultForm, () -> {});
-    getChildren().addAll(name, buttons);
+    Label howTo = Labels.line(i18n.bind(UiMsg.SELECT_ANOTHER), "muted");
+    display.addPickListener(_ -> Labels.setShown(howTo, false));
+    getChildren().addAll(Boxes.centredRow(8, Boxes.stretched(name), Boxes.uncut(howTo)), buttons);
   }
 
   public void show(ConsoleState state) {
     Optional<ObservedNode> node = Optional.ofNullable(display.selected()).flatMap(state::node);
-    name.setText(
-        i18n.text(
-            node.map(it -> Text.of(UiMsg.SELECTED_NODE, it.node(), NodeFormatter.role(it)))
-                .orElse(Text.of(UiMsg.FACE_EMPTY))));
+    Labels.showOrHide(
+        name,
+        i18n,
+        node.map(it -> Text.of(UiMsg.SELECTED_NODE, it.node(), NodeFormatter.role(it)))
+            .orElse(null));
     Labels.setShown(buttons, node.isPresent());
     buttons.show();
   }
