@@ -119,7 +119,7 @@ class CrowdedDockTest extends GuiTest {
                         .toList()))
         .containsExactly("▲", "Problem", "◆", "Notice");
     click("occurrence-filter");
-    type("n");
+    type("n2");
     await("the count", () -> isThere("occurrence-count"));
     await("the newest rows", () -> cellsInSight().size() >= 5 && showsWholeRows());
 

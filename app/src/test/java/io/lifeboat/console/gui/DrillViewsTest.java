@@ -498,8 +498,9 @@ class DrillViewsTest extends GuiTest {
 
   @Test
   void lowPanelFoldsAllButCurrentTasksAndUnfoldsOnRequest() throws Exception {
-    openPane(340, 440);
+    openPane(900, 800);
     begin();
+    size(340, 440);
     assertThat(isThere("drill-story")).as("while there is nothing to do").isTrue();
     breakIt();
     cluster.submit(new ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));

@@ -89,7 +89,7 @@ class TimelineTest extends GuiTest {
   @Test
   void keysPanAndResumeFollowing() {
     assertThat(follows()).isTrue();
-    point(0.5, 0.5);
+    point(0.5, 2.5 / 6);
     clickHere();
     press(KeyCode.LEFT);
     await("no longer following", () -> !follows());

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Deck;
 import io.lifeboat.console.ui.kit.control.Lazy;
+import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.panel.Page;
@@ -134,7 +135,7 @@ final class DrillUiCoordinator {
     if (isLed) {
       tasks.setPlaceholder(InstructorMsg.WAITING);
     }
-    context.display().addPickListener(tasks::selectNode);
+    display.addPickListener(tasks::selectNode);
     SelectedNodeBar node =
         new SelectedNodeBar(
             context, _ -> context.navigator().showMessage(i18n.text(DrillMsg.FAULTS_NOT_YOURS)));
