@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -68,8 +67,24 @@ public final class VisitedConsole {
       Path folder,
       @Nullable Demo demo)
       throws IOException {
+    return open(clusters, config, folder, demo, Language.ENGLISH);
+  }
+
+  /** Opens it in this language. */
+  public static VisitedConsole open(ClusterConfig config, Path folder, Language language)
+      throws IOException {
+    return open(EmbeddedCluster::new, config, folder, null, language);
+  }
+
+  private static VisitedConsole open(
+      Function<ClusterConfig, Cluster> clusters,
+      ClusterConfig config,
+      Path folder,
+      @Nullable Demo demo,
+      Language language)
+      throws IOException {
     PreferencesStore preferencesStore = new PreferencesStore(folder.resolve("preferences.json"));
-    preferencesStore.save(Preferences.defaults(Locale.ENGLISH).withTourSeen(true));
+    preferencesStore.save(Preferences.defaults(language.locale()).withTourSeen(true));
     return new VisitedConsole(
         folder,
         new ConsoleApplication(
@@ -80,7 +95,7 @@ public final class VisitedConsole {
             },
             new Recordings(folder.resolve("recordings")),
             folder.resolve("data"),
-            Language.ENGLISH,
+            language,
             null));
   }
 

@@ -112,6 +112,18 @@ final class ManualChecker {
     return broken;
   }
 
+  /** The pages below {@code docs} that the index does not link to, by name or by their folder. */
+  List<Path> unlistedPages(String index) {
+    Path docs = root.resolve("docs");
+    Set<Path> listed = new HashSet<>(Set.of(docs.resolve("README.md")));
+    groups(LINK, withoutBlocks(index)).forEach(target -> listed.add(docs.resolve(target)));
+    return pages().stream()
+        .filter(page -> page.startsWith(docs))
+        .filter(page -> !listed.contains(page) && !listed.contains(page.getParent()))
+        .map(docs::relativize)
+        .toList();
+  }
+
   /** The anchors that GitHub makes of a page's headings. */
   private static List<String> anchors(Path page) {
     return groups(HEADING, withoutBlocks(read(page))).stream()

@@ -49,6 +49,15 @@ class ManualTest {
   }
 
   @Test
+  void indexListsEveryPage() {
+    String index = ManualChecker.read(ROOT.resolve("docs/README.md"));
+    assertThat(checker.unlistedPages(index)).isEmpty();
+
+    assertThat(checker.unlistedPages(index.replace("(teaching/own-outage.md)", "(start.md)")))
+        .containsExactly(Path.of("teaching", "own-outage.md"));
+  }
+
+  @Test
   void commandsAndTheirOptionsExist() {
     assertThat(inAllPages((page, text) -> checker.unknownCommands(text))).isEmpty();
 

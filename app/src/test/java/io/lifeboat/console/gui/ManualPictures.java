@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.classroom.JavaProcess;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.drill.ScriptedTrainee;
 import io.lifeboat.console.bootstrap.VisitedConsole;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javafx.scene.control.Button;
@@ -25,6 +27,8 @@ import javafx.stage.Window;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.testfx.api.FxToolkit;
 
 /**
@@ -37,20 +41,26 @@ class ManualPictures extends GuiTest {
       ClusterConfig.defaults(7)
           .withTolerance(ToleranceLevel.MEDIUM)
           .withPolicy(BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA));
+
+  /** The pictures that the Chinese pages show, besides the animation. */
+  private static final Set<String> TRANSLATED =
+      Set.of("detection", "faults", "window", "degradation", "drill");
+
   private static final Duration FRAME = Duration.ofMillis(100);
   private static final long LARGEST_ANIMATION_BYTES = 2_000_000;
 
   private final Thread.UncaughtExceptionHandler before =
       Thread.getDefaultUncaughtExceptionHandler();
   private final Animation animation = new Animation();
+  private Language language = Language.ENGLISH;
   private VisitedConsole console;
 
   private void openConsole(ClusterConfig config) throws Exception {
     FxToolkit.registerPrimaryStage();
-    console = VisitedConsole.open(config, folder);
+    console = VisitedConsole.open(config, folder, language);
     adopt(console.stage());
     size(1280, 800);
-    await("the first writes", () -> textOf("status-writes").endsWith(" 0 lost"));
+    await("the first writes", () -> textOf("status-writes").endsWith(words(" 0 lost", "丢失 0")));
     letRun(8);
   }
 
@@ -68,9 +78,19 @@ class ManualPictures extends GuiTest {
         .until(() -> true);
   }
 
+  private String words(String english, String chinese) {
+    return language == Language.ENGLISH ? english : chinese;
+  }
+
+  private Path file(String name, String extension) {
+    return IMAGES.resolve(name + words("", ".zh") + extension);
+  }
+
   private void take(String name) throws Exception {
-    letRun(1);
-    Shots.write(onFx(() -> stage().getScene().snapshot(null)), IMAGES.resolve(name + ".png"));
+    if (language == Language.ENGLISH || TRANSLATED.contains(name)) {
+      letRun(1);
+      Shots.write(onFx(() -> stage().getScene().snapshot(null)), file(name, ".png"));
+    }
   }
 
   private void takePage(String name) throws Exception {
@@ -92,11 +112,13 @@ class ManualPictures extends GuiTest {
 
   private void heal() {
     click("heal-all");
-    await("normal", () -> textOf("headline").contains("Back to normal"));
+    await("normal", () -> textOf("headline").contains(words("Back to normal", "已恢复正常")));
   }
 
-  @Test
-  void recordsAnimationOfThreeMechanisms() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void recordsAnimationOfThreeMechanisms(Language language) throws Exception {
+    this.language = language;
     openConsole(FIVE);
     hover("quick-damage-data");
     film(1);
@@ -113,13 +135,15 @@ class ManualPictures extends GuiTest {
     click("quick-overload");
     click("show-degradation");
     film(5);
-    Path file = IMAGES.resolve("three-mechanisms.gif");
+    Path file = file("three-mechanisms", ".gif");
     animation.write(file);
     assertThat(Files.size(file)).isLessThan(LARGEST_ANIMATION_BYTES);
   }
 
-  @Test
-  void capturesFaultViews() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void capturesFaultViews(Language language) throws Exception {
+    this.language = language;
     openConsole(FIVE);
     click("show-faults");
     hover("quick-split-network");
@@ -133,7 +157,7 @@ class ManualPictures extends GuiTest {
     take("logs");
     click("show-cluster");
     click("quick-kill-leader");
-    await("the alarm", () -> textOf("status-state").startsWith("Down"));
+    await("the alarm", () -> textOf("status-state").startsWith(words("Down", "中断")));
     letRun(4);
     click("what-to-do");
     take("alarms");
@@ -154,7 +178,7 @@ class ManualPictures extends GuiTest {
     click("quick-damage-data");
     click("show-data");
     click("show-replicas");
-    await("the vote", () -> textOf("step-outvoted").endsWith(" to 1"));
+    await("the vote", () -> textOf("step-outvoted").endsWith(words(" to 1", "比 1")));
     take("detection");
     heal();
     click("show-recordings");
@@ -193,8 +217,10 @@ class ManualPictures extends GuiTest {
     take("paxos");
   }
 
-  @Test
-  void capturesDrillViews() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void capturesDrillViews(Language language) throws Exception {
+    this.language = language;
     openConsole(FIVE);
     size(1440, 900);
     takePage("drills");

@@ -229,7 +229,7 @@ class DemoTest {
 
   @Test
   void exampleInManualIsValid() throws IOException {
-    String manual = Files.readString(Path.of("../docs/presenting.md"));
+    String manual = Files.readString(Path.of("../docs/reference/demonstrations.md"));
     int start = manual.indexOf("```json") + "```json".length();
 
     Demo demo = SampleDemo.parse(manual.substring(start, manual.indexOf("```", start)));

@@ -1,0 +1,116 @@
+package io.lifeboat.console.wording;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each Chinese page translates the present text of its original, and has the same commands. */
+class TranslationsTest {
+  private static final Path ROOT = Path.of("..");
+  private static final String CHINESE = ".zh.md";
+  private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^```sh$.*?^```$");
+  private static final Pattern SHELL_COMMENT = Pattern.compile(" +# .*");
+  private static final Pattern PICTURE = Pattern.compile("(?<=/)[\\w.-]+\\.(png|gif)(?=\\))");
+
+  static List<Path> translations() throws IOException {
+    try (Stream<Path> pages = Stream.concat(Files.list(ROOT), Files.walk(ROOT.resolve("docs")))) {
+      return pages.filter(page -> page.toString().endsWith(CHINESE)).sorted().toList();
+    }
+  }
+
+  @Test
+  void findsTheTranslatedPages() throws IOException {
+    assertThat(translations())
+        .map(TranslationsTest::originalName)
+        .contains("README.md", "start.md", "etcd-runbook.md", "handout.md", "raft-primer.md");
+  }
+
+  @ParameterizedTest
+  @MethodSource("translations")
+  void originalIsUnchangedSinceItWasTranslated(Path page) throws IOException {
+    assertThat(advice(originalName(page), original(page), Files.readString(page))).isEmpty();
+  }
+
+  @Test
+  void noticesChangedOriginalButNotItsLineEnds() {
+    String original = "# Quorum\n\nThree of five.\n";
+    String translation = "# 法定多数\n\n五个中的三个。\n\n" + stamp("quorum.md", original) + "\n";
+    String changed = original.replace("five", "four");
+
+    assertThat(advice("quorum.md", original, translation)).isEmpty();
+    assertThat(advice("quorum.md", original.replace("\n", "\r\n"), translation)).isEmpty();
+    assertThat(advice("quorum.md", original, "# 法定多数\n")).isPresent();
+    assertThat(advice("quorum.md", changed, translation).orElseThrow())
+        .contains("quorum.zh.md")
+        .endsWith(stamp("quorum.md", changed));
+  }
+
+  @ParameterizedTest
+  @MethodSource("translations")
+  void commandsAreThoseOfTheOriginal(Path page) throws IOException {
+    assertThat(commands(Files.readString(page))).isEqualTo(commands(original(page)));
+  }
+
+  @Test
+  void noticesChangedCommandButNotItsComment() {
+    String original = "```sh\ne defrag    # one at a time\n```\n";
+
+    assertThat(commands("```sh\r\ne defrag  # 逐个\r\n```\r\n")).isEqualTo(commands(original));
+    assertThat(commands(original.replace("defrag", "compact"))).isNotEqualTo(commands(original));
+  }
+
+  @ParameterizedTest
+  @MethodSource("translations")
+  void screenshotsAreChinese(Path page) throws IOException {
+    assertThat(find(PICTURE, Files.readString(page)))
+        .isEqualTo(
+            find(PICTURE, original(page)).stream().map(name -> name.replace(".", ".zh.")).toList());
+  }
+
+  /** What to do about a translation that is out of date. */
+  private static Optional<String> advice(String name, String original, String translation) {
+    String stamp = stamp(name, original);
+    return translation.contains(stamp)
+        ? Optional.empty()
+        : Optional.of(
+            "%s has changed. Make the same change in %s, then replace its last line with: %s"
+                .formatted(name, name.replace(".md", CHINESE), stamp));
+  }
+
+  private static String stamp(String name, String original) {
+    CRC32 checksum = new CRC32();
+    checksum.update(String.join("\n", original.lines().toList()).getBytes(UTF_8));
+    return "<!-- Translated from %s, checksum %08x -->".formatted(name, checksum.getValue());
+  }
+
+  private static List<String> commands(String text) {
+    return find(SHELL_BLOCK, text).stream()
+        .flatMap(String::lines)
+        .map(line -> SHELL_COMMENT.matcher(line).replaceFirst(""))
+        .toList();
+  }
+
+  private static List<String> find(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(MatchResult::group).toList();
+  }
+
+  private static String originalName(Path translation) {
+    return translation.getFileName().toString().replace(CHINESE, ".md");
+  }
+
+  private static String original(Path translation) throws IOException {
+    return Files.readString(translation.resolveSibling(originalName(translation)));
+  }
+}
