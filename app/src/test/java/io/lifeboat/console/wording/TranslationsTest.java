@@ -19,6 +19,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each Chinese page translates the present text of its original, and has the same commands. */
 class TranslationsTest {
   private static final Path ROOT = Path.of("..");
+
+  /** Not in the pages themselves, because the window's help shows the primer. */
+  private static final Path CHECKSUMS = Path.of("src/test/resources/translated-pages.txt");
+
   private static final String CHINESE = ".zh.md";
   private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^```sh$.*?^```$");
   private static final Pattern SHELL_COMMENT = Pattern.compile(" +# .*");
@@ -40,21 +44,21 @@ class TranslationsTest {
   @ParameterizedTest
   @MethodSource("translations")
   void originalIsUnchangedSinceItWasTranslated(Path page) throws IOException {
-    assertThat(advice(originalName(page), original(page), Files.readString(page))).isEmpty();
+    assertThat(advice(originalName(page), original(page), Files.readAllLines(CHECKSUMS))).isEmpty();
   }
 
   @Test
   void noticesChangedOriginalButNotItsLineEnds() {
     String original = "# Quorum\n\nThree of five.\n";
-    String translation = "# 法定多数\n\n五个中的三个。\n\n" + stamp("quorum.md", original) + "\n";
     String changed = original.replace("five", "four");
+    List<String> checksums = List.of(checksumLine("quorum.md", original));
 
-    assertThat(advice("quorum.md", original, translation)).isEmpty();
-    assertThat(advice("quorum.md", original.replace("\n", "\r\n"), translation)).isEmpty();
-    assertThat(advice("quorum.md", original, "# 法定多数\n")).isPresent();
-    assertThat(advice("quorum.md", changed, translation).orElseThrow())
+    assertThat(advice("quorum.md", original, checksums)).isEmpty();
+    assertThat(advice("quorum.md", original.replace("\n", "\r\n"), checksums)).isEmpty();
+    assertThat(advice("quorum.md", original, List.of())).isPresent();
+    assertThat(advice("quorum.md", changed, checksums).orElseThrow())
         .contains("quorum.zh.md")
-        .endsWith(stamp("quorum.md", changed));
+        .endsWith(checksumLine("quorum.md", changed));
   }
 
   @ParameterizedTest
@@ -80,19 +84,19 @@ class TranslationsTest {
   }
 
   /** What to do about a translation that is out of date. */
-  private static Optional<String> advice(String name, String original, String translation) {
-    String stamp = stamp(name, original);
-    return translation.contains(stamp)
+  private static Optional<String> advice(String name, String original, List<String> checksums) {
+    String line = checksumLine(name, original);
+    return checksums.contains(line)
         ? Optional.empty()
         : Optional.of(
-            "%s has changed. Make the same change in %s, then replace its last line with: %s"
-                .formatted(name, name.replace(".md", CHINESE), stamp));
+            "%s has changed. Make the same change in %s, then update its line in app/%s to: %s"
+                .formatted(name, name.replace(".md", CHINESE), CHECKSUMS, line));
   }
 
-  private static String stamp(String name, String original) {
+  private static String checksumLine(String name, String original) {
     CRC32 checksum = new CRC32();
     checksum.update(String.join("\n", original.lines().toList()).getBytes(UTF_8));
-    return "<!-- Translated from %s, checksum %08x -->".formatted(name, checksum.getValue());
+    return "%s %08x".formatted(name, checksum.getValue());
   }
 
   private static List<String> commands(String text) {
