@@ -29,8 +29,12 @@ class TranslationsTest {
   private static final Pattern PICTURE = Pattern.compile("(?<=/)[\\w.-]+\\.(png|gif)(?=\\))");
 
   static List<Path> translations() throws IOException {
-    try (Stream<Path> pages = Stream.concat(Files.list(ROOT), Files.walk(ROOT.resolve("docs")))) {
-      return pages.filter(page -> page.toString().endsWith(CHINESE)).sorted().toList();
+    try (Stream<Path> top = Files.list(ROOT);
+        Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+      return Stream.concat(top, docs)
+          .filter(page -> page.toString().endsWith(CHINESE))
+          .sorted()
+          .toList();
     }
   }
 
