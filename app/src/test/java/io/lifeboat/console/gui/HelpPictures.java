@@ -18,8 +18,7 @@ class HelpPictures extends GuiTest {
   void helpAndSearch(int width, int height, Language language, Theme theme) throws Exception {
     setup =
         WindowSetup.of(
-            new WindowRole.Operator(
-                null, new WindowRole.OtherClusters(_ -> {}, _ -> {}, _ -> {}, null)));
+            new WindowRole.Operator(null, new WindowRole.OtherClusters(_ -> {}, _ -> {}, null)));
     open(new ScriptedCluster(5, true), width, height);
     awaitLeader(NodeId.of(1));
     language(language);

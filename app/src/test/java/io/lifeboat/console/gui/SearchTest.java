@@ -84,8 +84,7 @@ class SearchTest extends GuiTest {
   private final List<Demo> shown = new CopyOnWriteArrayList<>();
 
   private void openSearch(boolean mayLeaveCluster) throws Exception {
-    WindowRole.OtherClusters others =
-        new WindowRole.OtherClusters(_ -> {}, _ -> {}, shown::add, null);
+    WindowRole.OtherClusters others = new WindowRole.OtherClusters(_ -> {}, shown::add, null);
     setup = WindowSetup.of(new WindowRole.Operator(null, mayLeaveCluster ? others : null));
     open(cluster, 1280, 640);
     awaitLeader(NodeId.of(1));
