@@ -18,7 +18,8 @@ abstract class ClassConsoleTest extends GuiTest {
     FxToolkit.registerPrimaryStage();
     before = Thread.getDefaultUncaughtExceptionHandler();
     openConsole();
-    click("show-class");
+    click("show-drills");
+    teach("drill-class");
     await("the addresses", () -> !find("class-open").isDisabled());
   }
 
@@ -26,7 +27,7 @@ abstract class ClassConsoleTest extends GuiTest {
     console = VisitedConsole.open(ClusterConfig.defaults(7).withSize(3), folder);
     adopt(console.stage());
     size(1440, 900);
-    await("the window", () -> isThere("show-class"));
+    await("the window", () -> isThere("show-drills"));
   }
 
   JoinLine openClass() throws Exception {

@@ -181,7 +181,7 @@ class ManualPictures extends GuiTest {
     await("the vote", () -> textOf("step-outvoted").endsWith(words(" to 1", "比 1")));
     take("detection");
     heal();
-    click("show-recordings");
+    openByPalette(words("Recordings", "录像"));
     await("the folder", () -> isThere("recordings-note"));
     // It names a temporary folder.
     onFx(
@@ -256,7 +256,8 @@ class ManualPictures extends GuiTest {
   void capturesClass() throws Exception {
     openConsole(FIVE.withSize(3));
     size(1280, 700);
-    click("show-class");
+    click("show-drills");
+    teach("drill-class");
     await("the addresses", () -> !find("class-open").isDisabled());
     click("class-open");
     await("the drills", () -> isThere("class-line") && !find("class-start").isDisabled());

@@ -73,14 +73,22 @@ class NewcomerWindowTest extends GuiTest {
   }
 
   @Test
-  void preVotesAreCountedOnlyWithDetails() throws Exception {
+  void preVotesShowOnlyWithDetails() throws Exception {
     cluster.tell(new Fact.MessageSent(NodeId.of(3), NodeId.of(2), MessageKind.POLL, 2));
     await("the round", () -> state().elections().roundOf(NodeId.of(3)) != null);
     awaitFrames();
     assertThat(isThere("tally-n3")).isFalse();
+    click("show-timeline");
+    await("the timeline", () -> timelineLegend().contains("Legend"));
+    assertThat(onFx(this::timelineLegend)).doesNotContain("Pre-vote");
 
     click("details");
 
     await("the count", () -> isThere("tally-n3"));
+    await("its mark", () -> timelineLegend().contains("Pre-vote"));
+  }
+
+  private String timelineLegend() {
+    return String.valueOf(find("timeline").getAccessibleText());
   }
 }

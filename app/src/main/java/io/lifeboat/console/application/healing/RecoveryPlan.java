@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record RecoveryPlan(@Nullable Text reason, List<PlanStep> steps) {
   public static final RecoveryPlan NONE = new RecoveryPlan(null, List.of());
 
-  /** A symptom that outlasts the last fault or change by this long has a cause of its own. */
+  /** A symptom that outlasts the last fault or change by this long has a separate cause. */
   private static final long LINGERING_MICROS = 15_000_000;
 
   public RecoveryPlan {

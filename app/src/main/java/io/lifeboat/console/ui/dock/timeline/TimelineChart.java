@@ -121,6 +121,7 @@ public final class TimelineChart extends Region {
     display.absoluteTimeProperty().addListener((o, was, is) -> invalidateLayout());
     display.selectedProperty().addListener((o, was, is) -> invalidateLayout());
     display.momentProperty().addListener((o, was, is) -> invalidateLayout());
+    display.showsDetails().addListener((o, was, is) -> invalidateLayout());
     heightProperty().addListener((o, was, is) -> invalidateLayout());
     sceneProperty().addListener((o, was, is) -> clearHover());
   }
@@ -270,7 +271,8 @@ public final class TimelineChart extends Region {
             faults,
             origin(),
             display.momentProperty().get(),
-            display.selected());
+            display.selected(),
+            display.showsDetails().get());
     Legend legend = new Legend(pen, i18n);
     new TimelinePainter(pen, legend, scene, frame, i18n).paint();
     updateAccessibleText(legend);

@@ -35,7 +35,8 @@ final class TimelinePainter {
       FaultRows faultRows,
       @Nullable Long originMicros,
       @Nullable Long momentMicros,
-      @Nullable NodeId selected) {}
+      @Nullable NodeId selected,
+      boolean showsPreVotes) {}
 
   /**
    * The area to paint in.
@@ -87,7 +88,10 @@ final class TimelinePainter {
     List<TimelineMark> marks =
         scene
             .timeline()
-            .marksWithin((long) scene.window().fromMicros(), (long) scene.window().toMicros());
+            .marksWithin((long) scene.window().fromMicros(), (long) scene.window().toMicros())
+            .stream()
+            .filter(mark -> scene.showsPreVotes() || mark.kind() != TimelineMark.Kind.POLL)
+            .toList();
     List<PlacedMark> lines = placeLines(marks);
     scene.rows().rows().forEach(row -> drawRow(row, marks, lines));
     lines.forEach(line -> drawMark(line.symbol, new Box(line.x, line.x, 0, frame.bottom())));
