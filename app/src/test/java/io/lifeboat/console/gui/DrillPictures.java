@@ -2,7 +2,6 @@ package io.lifeboat.console.gui;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.console.bootstrap.VisitedConsole;
-import java.util.Locale;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,15 +21,16 @@ class DrillPictures extends GuiTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Respond to your first alarm", "Look beyond the process status"})
-  void capturesRunningDrill(String title) throws Exception {
-    String name = "running-" + title.substring(0, 4).toLowerCase(Locale.ROOT);
+  @ValueSource(strings = {"the-leader-dies", "all-processes-run"})
+  void capturesRunningDrill(String drill) throws Exception {
+    String name = "running-" + drill;
     FxToolkit.registerPrimaryStage();
     console = VisitedConsole.open(ClusterConfig.defaults(7).withSize(1), folder);
     adopt(console.stage());
     size(1280, 640);
-    click("node-n1");
-    openByPalette(title);
+    click("show-drills");
+    openDrill(drill);
+    click("drill-start-" + drill);
     click("drill-begin");
     await("the question", () -> isThere("drill-task-diagnose"));
     click("node-n2");

@@ -133,7 +133,7 @@ class DrillParserTest {
           "after": "seen"         | "after": "sen"      | 19:37 | did you mean "seen"?
           "malfunction": "overload" | "malfunction": "leader-killed" | 20:52 | is not certain to break in this drill
           "alarms": ["no-leader"], "en" | "alarms": ["no-ledger"], "en" | 15:39 | did you mean "no-leader"?
-          "alarms": ["no-leader"], "en" | "en" | 15:27 | expected exactly one of "atMs", "brokenMs", "alarms" or "after" in a cue, found 0
+          "alarms": ["no-leader"], "en" | "en" | 15:27 | expected exactly one of "atMs", "brokenMs", "alarms" or "after" in a trigger, found 0
           "do": "start"           | "do": "begin"       | 23:22 | unknown word "begin" for "do"
           "timeMs": 60000         | "timeMs": 1         | 24:24 | "timeMs" must be a whole number from 10000
           "durationMs": 5000      | "durationMs": 59500 | 12:84 | the fault would outlast the scenario
