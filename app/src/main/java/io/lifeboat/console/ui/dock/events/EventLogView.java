@@ -158,7 +158,7 @@ public final class EventLogView extends BorderPane implements Foldable {
     list.setCellFactory(l -> new Cell());
     count
         .fontProperty()
-        .subscribe(font -> list.setFixedCellSize(Math.round(font.getSize() * ROW_EMS)));
+        .subscribe(font -> list.setFixedCellSize(Math.rint(font.getSize() * ROW_EMS)));
     showPlaceholder();
     list.getSelectionModel()
         .selectedItemProperty()
