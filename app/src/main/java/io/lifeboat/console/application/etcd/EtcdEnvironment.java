@@ -59,9 +59,19 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
         case SH -> "export " + name + "=" + EtcdctlCommands.quote(value);
         case FISH ->
             "set -gx " + name + " '" + value.replace("\\", "\\\\").replace("'", "\\'") + "'";
-        case POWERSHELL -> "$env:" + name + " = '" + value.replace("'", "''") + "'";
+        case POWERSHELL -> "$env:" + name + " = " + asciiLiteral(value);
         case CMD -> "set \"" + name + "=" + value + "\"";
       };
+    }
+
+    /** Windows PowerShell reads a pipe in its code page, which keeps only ASCII intact. */
+    private static String asciiLiteral(String value) {
+      return value
+          .replace("'", "''")
+          .chars()
+          .mapToObj(c -> c < 0x80 ? Character.toString(c) : "' + [char]0x%x + '".formatted(c))
+          .collect(Collectors.joining("", "'", "'"))
+          .replace(" + '' + ", " + ");
     }
   }
 

@@ -15,6 +15,7 @@ import io.lifeboat.console.cli.policy.PolicyCommands;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,6 +27,8 @@ public final class NewCommand extends BaseCommand {
 
   @Option(names = "--from", paramLabel = "NAME", description = "${check.option-from}")
   private @Nullable String from;
+
+  @Mixin private final OutOption out = new OutOption();
 
   private enum Kind {
     SCENARIO,
@@ -42,7 +45,7 @@ public final class NewCommand extends BaseCommand {
   protected int run() throws UserErrorException {
     Kind kind = OptionValues.constant("KIND", Kind.class, kindName);
     String text = kind == Kind.POLICY ? policy() : file(FileKind.valueOf(kind.name()));
-    text.lines().forEach(terminal.out()::println);
+    out.write(text, terminal, messages);
     return ExitCode.HOLDS;
   }
 

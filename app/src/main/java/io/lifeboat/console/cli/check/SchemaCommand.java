@@ -7,6 +7,7 @@ import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.UserErrorException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Prints the JSON Schema of a kind of file. */
@@ -15,16 +16,15 @@ public final class SchemaCommand extends BaseCommand {
   @Parameters(paramLabel = "KIND", description = "${check.parameter-schema-kind}")
   private String word = "";
 
+  @Mixin private final OutOption out = new OutOption();
+
   public SchemaCommand(CommandContext context) {
     super(context);
   }
 
   @Override
   protected int run() throws UserErrorException {
-    OptionValues.constant("KIND", FileKind.class, word)
-        .schema()
-        .lines()
-        .forEach(terminal.out()::println);
+    out.write(OptionValues.constant("KIND", FileKind.class, word).schema(), terminal, messages);
     return ExitCode.HOLDS;
   }
 }

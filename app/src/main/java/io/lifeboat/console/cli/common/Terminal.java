@@ -3,7 +3,6 @@ package io.lifeboat.console.cli.common;
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.Messages;
 import java.io.Console;
-import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -37,10 +36,7 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean isInteractive) 
 
   /** The process's standard streams. */
   public static Terminal system() {
-    return new Terminal(
-        writer(FileDescriptor.out, "stdout.encoding"),
-        writer(FileDescriptor.err, "stderr.encoding"),
-        isAttached());
+    return new Terminal(writer(StandardStream.STDOUT), writer(StandardStream.STDERR), isAttached());
   }
 
   /** Prints a line in UTF-8 and without escapes, whatever the locale. Not for a screen. */
@@ -73,10 +69,9 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean isInteractive) 
     return ExitCode.USAGE;
   }
 
-  private static PrintWriter writer(FileDescriptor descriptor, String encoding) {
+  private static PrintWriter writer(StandardStream stream) {
     return new SystemWriter(
-        new FailureRecordingOutput(new FileOutputStream(descriptor)),
-        charset(System.getProperty(encoding, "")));
+        new FailureRecordingOutput(new FileOutputStream(stream.descriptor())), stream.charset());
   }
 
   /** Java treats a locale without an encoding as ASCII, but modern terminals use UTF-8. */

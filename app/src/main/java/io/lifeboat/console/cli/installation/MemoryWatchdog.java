@@ -8,7 +8,7 @@ import ch.qos.logback.core.FileAppender;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.ExitCode;
-import io.lifeboat.console.cli.common.Terminal;
+import io.lifeboat.console.cli.common.StandardStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -72,7 +72,7 @@ public final class MemoryWatchdog {
     sentence = messages.get(CliMsg.OUT_OF_MEMORY, variable + "=-Xmx" + gigabytes + "g");
     line =
         ("lifeboat: " + sentence + System.lineSeparator())
-            .getBytes(Terminal.charset(System.getProperty("stderr.encoding", "")));
+            .getBytes(StandardStream.STDERR.charset());
   }
 
   /**

@@ -70,6 +70,8 @@ class EtcdRequestsTest {
             "export N4_PEER=http://127.0.0.1:20014");
     assertThat(environment.lines(EtcdEnvironment.Shell.POWERSHELL))
         .contains("$env:LIFEBOAT_DATA = '/tmp/it''s here'");
+    assertThat(EtcdEnvironment.Shell.POWERSHELL.set("A", "/李娜/a"))
+        .isEqualTo("$env:A = '/' + [char]0x674e + [char]0x5a1c + '/a'");
     assertThat(environment.scrapeConfiguration())
         .contains("job_name: lifeboat-etcd", "'127.0.0.1:20003'")
         .doesNotContain("20004");

@@ -60,6 +60,24 @@ class CheckCommandTest {
   }
 
   @Test
+  void outWritesWhatIsPrintedAndReplacesNoFile(@TempDir Path empty) throws IOException {
+    for (String command : List.of("new", "schema")) {
+      Path file = empty.resolve(command + " 我的.json");
+      CommandRun saved = CommandRun.of(command, "drill", "--out", file.toString());
+      assertThat(saved.code()).as(saved.output()).isZero();
+      assertThat(Files.readString(file)).isEqualTo(CommandRun.of(command, "drill").output());
+
+      Files.writeString(file, "my work");
+      CommandRun again = CommandRun.of(command, "drill", "--out", file.toString());
+      assertThat(again.code()).isEqualTo(2);
+      assertThat(again.output()).contains("already exists");
+      assertThat(file).hasContent("my work");
+    }
+    assertThat(CommandRun.of("new", "drill", "--out", empty.resolve("no/a").toString()).output())
+        .contains("could not be written");
+  }
+
+  @Test
   void schemaIsPrintedAsJson() {
     JsonNode schema = JsonMappers.ONE_LINE.readTree(CommandRun.of("schema", "Drill").output());
 

@@ -77,6 +77,23 @@ class LiveCommandsTest {
         .containsExactly("lifeboat: Argument 2 is not valid UTF-8 text.", "5", "kept");
   }
 
+  @Test
+  @Tag("integration")
+  @DisabledOnOs(OS.WINDOWS)
+  void redirectedOutputIsUtf8WhateverTheCodePage(@TempDir Path home) throws Exception {
+    String script =
+        """
+        FLAGS="-XX:TieredStopAtLevel=1 -Dstdout.encoding=Cp1252 -Dstderr.encoding=GBK"
+        lifeboat() { "$JAVA" $FLAGS io.lifeboat.console.Launcher "$@"; }
+        lifeboat new drill --lang zh > mine.json
+        lifeboat new drill --lang zh --out saved.json > /dev/null
+        cmp mine.json saved.json
+        lifeboat new drill --lang zh --out saved.json 2>&1 || true
+        """;
+
+    assertThat(run(script, home)).containsExactly("lifeboat: saved.json 已存在，未被替换。");
+  }
+
   private static List<String> run(String script, Path home) throws Exception {
     try (Cluster cluster = new EmbeddedCluster(ClusterConfig.defaults(1).withSize(1));
         ConsoleStore store = ConsoleStore.of(cluster);
