@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.files;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -40,10 +41,14 @@ public final class SocketFile implements AutoCloseable {
     T open(UnixDomainSocketAddress address) throws IOException;
   }
 
-  /** Reaches a file with a long path through a short, private link to its folder. */
+  /**
+   * Reaches a file with a long path through a short, private link to its folder. Windows lets no
+   * ordinary user create a link, so its limit of 107 bytes stays.
+   */
   private static <T> T open(Path file, Opener<T> opener) throws IOException {
     Path temporary = Path.of("/tmp");
     if (file.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_ADDRESS_BYTES
+        || File.separatorChar != '/'
         || !Files.isWritable(temporary)) {
       return opener.open(UnixDomainSocketAddress.of(file));
     }

@@ -17,6 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("integration")
@@ -68,8 +70,16 @@ class TerminalSocketTest {
   }
 
   @Test
-  void anyWordsPassThroughLongPath() throws IOException {
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no way round the limit")
+  void longPathIsReached() throws IOException {
     data = data.resolve("long".repeat(40));
+    try (var _ = open("atomix")) {
+      assertThat(ask(null)).contains(TerminalReply.done("atomix"));
+    }
+  }
+
+  @Test
+  void anyWordsPassThrough() throws IOException {
     String[] words = {"a b+%", "\n\0\033价格", ""};
     try (var _ = open("atomix")) {
       assertThat(ask(null, words).orElseThrow().notes()).containsExactly(words);
