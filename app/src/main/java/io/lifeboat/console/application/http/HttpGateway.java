@@ -10,6 +10,7 @@ import io.lifeboat.console.application.text.HttpMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -139,7 +140,10 @@ public final class HttpGateway implements AutoCloseable {
    */
   public Optional<String> curlLine() {
     String token = needsToken() ? " " + tokenOption() : "";
-    return url().map(url -> "curl -i -X PUT -d world " + url + KeyRequests.PATH + "hello" + token);
+    // In Windows PowerShell, "curl" is another command.
+    String curl = File.separatorChar == '/' ? "curl" : "curl.exe";
+    return url()
+        .map(url -> curl + " -i -X PUT -d world " + url + KeyRequests.PATH + "hello" + token);
   }
 
   /** Closes the port and its connections. It can be opened again. */

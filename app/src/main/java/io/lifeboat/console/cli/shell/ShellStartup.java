@@ -165,6 +165,8 @@ record ShellStartup(Path folder, ShellEnvironment environment, String mark) {
             (name, value) ->
                 lines.add("$%1$s = $env:%1$s = %2$s".formatted(name, forPowerShell(value))));
     lines.add("$env:PATH = " + forPowerShell(environment.pathPrefix()) + " + $env:PATH");
+    // In Windows PowerShell, "curl" is another command.
+    lines.add("if (Test-Path Alias:curl) { Remove-Item Alias:curl -Force }");
     lines.add("$LifeboatPrompt = $function:prompt");
     lines.add("function prompt { " + forPowerShell(mark + " ") + " + (& $LifeboatPrompt) }");
     return List.of(

@@ -41,7 +41,7 @@ public final class Programs {
   public static Reply curl(String line) throws Exception {
     assumeInstalled("curl");
     String output =
-        run(line.replaceFirst("^curl", "curl -q -s -i -m 90 --noproxy '*'"), List.of("sh"))
+        run(line.replaceFirst("^curl(\\.exe)?", "curl -q -s -i -m 90 --noproxy '*'"), List.of("sh"))
             .output();
     Matcher reply = Pattern.compile("(?s)HTTP/1.1 ([2-5]\\d\\d)(.*?)\r\n\r\n(.*)").matcher(output);
     return reply.find()

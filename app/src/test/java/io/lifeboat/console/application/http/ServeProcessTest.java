@@ -73,7 +73,7 @@ class ServeProcessTest {
     builder.command().addAll(List.of(options));
     serve = builder.redirectOutput(home.resolve("out").toFile()).start();
     await("the start", () -> output().contains("Ctrl+C") || !serve.isAlive());
-    Matcher line = Pattern.compile("curl .*:(\\d+)/kv.*").matcher(output());
+    Matcher line = Pattern.compile("curl(?:\\.exe)? .*:(\\d+)/kv.*").matcher(output());
     assertThat(line.find()).as(output()).isTrue();
     curlLine = line.group();
     port = Integer.parseInt(line.group(1));
