@@ -57,6 +57,12 @@ class PolicyEditorTest extends GuiTest {
         .as("what a screen reader hears")
         .isEqualTo("k = nothere".length());
     assertThat(code.queryAccessibleAttribute(AccessibleAttribute.LINE_FOR_OFFSET, 13)).isEqualTo(1);
+    for (int missing : List.of(-1, code.getLength() + 1)) {
+      assertThat(code.queryAccessibleAttribute(AccessibleAttribute.LINE_START, missing)).isNull();
+      assertThat(code.queryAccessibleAttribute(AccessibleAttribute.LINE_END, missing)).isNull();
+      assertThat(code.queryAccessibleAttribute(AccessibleAttribute.LINE_FOR_OFFSET, missing))
+          .isNull();
+    }
     assertThat(code.queryAccessibleAttribute(AccessibleAttribute.TEXT)).isEqualTo(text());
     language(Language.CHINESE);
     await("Chinese", () -> textOf("policy-state").contains("处错误"));

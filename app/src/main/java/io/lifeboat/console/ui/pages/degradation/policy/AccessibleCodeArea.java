@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.pages.degradation.policy;
 
+import java.util.function.IntUnaryOperator;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import org.fxmisc.richtext.CodeArea;
@@ -30,13 +31,23 @@ final class AccessibleCodeArea extends CodeArea {
       case CARET_OFFSET -> getCaretPosition();
       case SELECTION_START -> getSelection().getStart();
       case SELECTION_END -> getSelection().getEnd();
-      case LINE_FOR_OFFSET -> offsetToPosition((Integer) parameters[0], Bias.Forward).getMajor();
-      case LINE_START -> getAbsolutePosition((Integer) parameters[0], 0);
-      case LINE_END -> {
-        int line = (Integer) parameters[0];
-        yield getAbsolutePosition(line, getParagraphLength(line));
-      }
+      case LINE_FOR_OFFSET -> lineAt((Integer) parameters[0]);
+      case LINE_START -> offsetIn((Integer) parameters[0], _ -> 0);
+      case LINE_END -> offsetIn((Integer) parameters[0], this::getParagraphLength);
       default -> super.queryAccessibleAttribute(attribute, parameters);
     };
+  }
+
+  private @Nullable Integer lineAt(int offset) {
+    return offset < 0 || offset > getLength()
+        ? null
+        : offsetToPosition(offset, Bias.Forward).getMajor();
+  }
+
+  /** Screen readers count the lines by asking until they get null. */
+  private @Nullable Integer offsetIn(int line, IntUnaryOperator column) {
+    return line < 0 || line >= getParagraphs().size()
+        ? null
+        : getAbsolutePosition(line, column.applyAsInt(line));
   }
 }
