@@ -13,6 +13,7 @@ set "CODE=0"
 call "%ROOT%launcher\java.cmd" javac
 if errorlevel 1 set "CODE=69"
 if not "%CODE%"=="0" goto end
+call :proxy
 if /i "%~1"=="test" goto test
 if /i "%~1"=="format" goto format
 
@@ -54,6 +55,21 @@ exit /b %ERRORLEVEL%
 cd /d "%ROOT%"
 call mvnw.cmd -q -N -Pformat process-sources
 exit /b %ERRORLEVEL%
+
+:proxy
+rem Maven reads https_proxy and no_proxy only in the form of Java's properties. Those of the user come later, and win.
+if not defined https_proxy exit /b 0
+set "PROXY=%https_proxy:http://=%"
+if not "%PROXY:://=%"=="%PROXY%" exit /b 0
+for /f "tokens=2 delims=@" %%p in ("%PROXY%") do if not "%%p"=="" set "PROXY=%%p"
+set "PROXY_HOST="
+set "PROXY_PORT="
+for /f "tokens=1,2 delims=:/" %%h in ("%PROXY%") do (set "PROXY_HOST=%%h" & set "PROXY_PORT=%%i")
+if not defined PROXY_PORT set "PROXY_PORT=1080"
+set "DIRECT=localhost"
+if defined no_proxy set "DIRECT=%no_proxy: =%"
+set MAVEN_OPTS=-Daether.connector.http.useSystemProperties=true -Dhttps.proxyHost=%PROXY_HOST% -Dhttps.proxyPort=%PROXY_PORT% "-Dhttp.nonProxyHosts=*%DIRECT:,=|*%" %MAVEN_OPTS%
+exit /b 0
 
 :window
 rem Errorlevel 0 if the first argument is an option or a subcommand that opens windows.

@@ -128,6 +128,8 @@ Write-Verbose "Downloading from: $distributionUrl"
 Write-Verbose "Downloading to: $TMP_DOWNLOAD_DIR/$distributionUrlName"
 
 $webclient = New-Object System.Net.WebClient
+# Added for Lifeboat: the wget and curl of mvnw read this variable too.
+if ($env:https_proxy -match '^(http://)?[^/@]+/?$') { $webclient.Proxy = New-Object System.Net.WebProxy($env:https_proxy) }
 if ($env:MVNW_USERNAME -and $env:MVNW_PASSWORD) {
   $webclient.Credentials = New-Object System.Net.NetworkCredential($env:MVNW_USERNAME, $env:MVNW_PASSWORD)
 }

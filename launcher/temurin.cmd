@@ -90,6 +90,9 @@ if defined LIFEBOAT_JDK_MIRROR set "REASON=%REASON%, and LIFEBOAT_JDK_MIRROR nam
 set "ADDRESS="
 for /f %%a in (download.address) do set /p ADDRESS=< download.address
 if not defined ADDRESS exit /b 1
+rem Adoptium redirects to GitHub, which a network may block by itself.
+for /f "tokens=2 delims=/" %%s in (download.address) do set "SERVER=%%s"
+for /f "tokens=2 delims=@" %%s in ("%SERVER%") do if not "%%s"=="" set "SERVER=%%s"
 
 :fetch
 set "REASON=cannot download the JDK's checksum, the .sha256.txt file next to the archive, from %SERVER%"

@@ -109,6 +109,10 @@ fetch_headers() { # ADDRESS: prints those of its response first
 
 give_up() { stop "$EXIT_MISSING" "$1; $by_hand"; } # REASON
 
+server_of() { # ADDRESS: messages name only the server, because the address may hold a password
+  printf '%s\n' "$1" | sed -nE 's|^https?://([^/]*@)?([^/]+).*|\2|p'
+}
+
 download_obstacle() { # prints why this machine cannot download a JDK, or nothing
   if [ -z "$jdk_platform" ]; then
     echo "there is no download for this system ($(uname -s), $(uname -m))"
@@ -218,8 +222,7 @@ need_temurin() { # PROGRAM BUNDLED-FOLDER: sets "found" to the JDK in the cache,
   [ -z "$found" ] || return 0
 
   mirror=${LIFEBOAT_JDK_MIRROR:-$ADOPTIUM}
-  # Messages name only the server, because the address may hold a password.
-  server=$(printf '%s\n' "$mirror" | sed -nE 's|^https?://([^/]*@)?([^/]+).*|\2|p')
+  server=$(server_of "$mirror")
   by_hand="install JDK $JAVA_NEEDED with $(usual_installation), or unpack one from https://adoptium.net into $2"
   problem=$(java_problem "$1" "$2")
   obstacle=$(download_obstacle)
@@ -229,6 +232,8 @@ need_temurin() { # PROGRAM BUNDLED-FOLDER: sets "found" to the JDK in the cache,
   create_staging
   say "downloading Temurin $JAVA_NEEDED for $jdk_platform from $server"
   locate_archive
+  # Adoptium redirects to GitHub, which a network may block by itself.
+  server=$(server_of "$address")
   fetch_archive
   unpack_archive
   move_into_cache 2>/dev/null || true

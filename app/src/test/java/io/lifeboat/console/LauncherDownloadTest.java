@@ -289,6 +289,14 @@ class LauncherDownloadTest {
   }
 
   @Test
+  void namesServerOfArchiveIfOnlyThatOneFails() throws Exception {
+    try (MockAdoptium releases = new MockAdoptium()) {
+      adoptium.once(LATEST, exchange -> MockAdoptium.redirect(exchange, releases.address() + "/a"));
+      assertFails("from " + releases.address().replace("http://", "") + ";");
+    }
+  }
+
+  @Test
   void rejectsMirrorWithoutSchemeAndRedirectFromHttpsToHttp() throws Exception {
     machine.mock("curl", "echo 'location: http://mirror.invalid/jdk.tar.gz'");
     machine.set(MIRROR, "mirror.invalid");

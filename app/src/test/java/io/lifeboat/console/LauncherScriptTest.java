@@ -297,6 +297,22 @@ class LauncherScriptTest {
     assertThat(ended.text()).contains("cannot write to", "sudo chown");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "http://ada:secret@proxy.invalid:3128/, '', proxyHost=proxy.invalid -Dhttps.proxyPort=3128 --",
+    "proxy.invalid, '.a.invalid, b.invalid,', 1080 -Dhttp.nonProxyHosts=*.a.invalid|*b.invalid --",
+    "http://[::1]:8080, '', proxyHost=[::1] -Dhttps.proxyPort=8080 --",
+    "socks5://proxy.invalid:1080, '', maven  --",
+    "proxy.invalid, *, maven  --"
+  })
+  void passesProxyToMavenWithoutPassword(String proxy, String direct, String flags)
+      throws Exception {
+    script(root.resolve("mvnw"), "echo \"maven $MAVEN_OPTS\"");
+    Map<String, String> variables =
+        Map.of("https_proxy", proxy, "no_proxy", direct, "NO_PROXY", "");
+    assertThat(run(variables, "format").text()).contains(flags).doesNotContain("secret");
+  }
+
   @Test
   void handsTestArgumentsToTestCommand() throws Exception {
     assertThat(run(Map.of(), "test", "StepOrderTest", "-o").text())
