@@ -96,7 +96,6 @@
     <!-- Not named javafx.version: surefire hands user properties to the test JVM, and JavaFX reads that one. -->
     <openjfx.version>26.0.2</openjfx.version>
     <atomix.version>3.1.12</atomix.version>
-    <!-- Newer 4.1.x lack the linux-x86_64 classifier of the native epoll jar that Atomix asks for. -->
     <netty.version>4.1.137.Final</netty.version>
     <guava.version>33.8.0-jre</guava.version>
     <commons-lang.version>3.20.0</commons-lang.version>
