@@ -12,6 +12,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
@@ -28,6 +29,8 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -49,9 +52,12 @@ class EtcdRefusalsTest {
 
   private EmbeddedCluster cluster;
   private ConsoleStore store;
+  private Path history;
+  private HistoryWriter writer;
+  private boolean isLinearizable;
 
   @BeforeEach
-  void start() {
+  void start() throws IOException {
     assumeTrue(CommandSupport.of(EngineKind.ETCD).unavailableReason().isEmpty(), "no etcd");
     cluster =
         new EmbeddedCluster(
@@ -60,15 +66,23 @@ class EtcdRefusalsTest {
                 .withSize(3)
                 .withTimeouts(1_000, 100));
     store = ConsoleStore.of(cluster);
+    Path kept = Files.createDirectories(Path.of("target", "failed-histories"));
+    history = Files.createTempFile(kept, "etcd-refusals-", ".lifeboat");
+    writer = HistoryWriter.open(history, Long.MAX_VALUE);
+    cluster.subscribe(writer);
     cluster.start().toCompletableFuture().join();
     awaitState(state -> state.service().status() == ServiceStatus.UP);
   }
 
   @AfterEach
-  void close() {
+  void close() throws IOException {
     if (cluster != null) {
       store.close();
       cluster.close();
+      writer.close();
+      if (isLinearizable) {
+        Files.delete(history);
+      }
     }
   }
 
@@ -140,7 +154,10 @@ class EtcdRefusalsTest {
     run(new OperatorCommand.SetWorkload(cluster.config().workload().withEnabled(false)));
     assertThat(cluster.auditWrites().toCompletableFuture().join().lost()).isZero();
     Fact.OperationsJudged judged = cluster.judgeOperations().toCompletableFuture().join();
-    assertThat(judged.linearizable()).as("%s", judged).isTrue();
+    assertThat(judged.linearizable())
+        .as("%s, kept in %s", judged, history.toAbsolutePath())
+        .isTrue();
+    isLinearizable = true;
   }
 
   @Test
