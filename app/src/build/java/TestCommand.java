@@ -16,6 +16,7 @@ final class TestCommand {
   private static final int EXIT_USAGE = 2;
   private static final int EXIT_BUILD = 70;
   private static final Path LOG = Path.of("target", "launcher", "test.log");
+  private static final Path REPEATED = Path.of(TestPlan.APP, "target", "repeated-tests.txt");
 
   private final TestPlan plan;
   private final TestProgress progress = new TestProgress(TestCommand::say);
@@ -49,9 +50,13 @@ final class TestCommand {
     for (String module : List.of(TestPlan.CORE, TestPlan.APP)) {
       Files.deleteIfExists(Path.of(module, plan.buildFolder(), "jacoco.exec"));
     }
+    Files.deleteIfExists(REPEATED);
     int exitCode = runMaven();
     if (interrupted) {
       return exitCode;
+    }
+    if (Files.exists(REPEATED)) {
+      Files.readAllLines(REPEATED).forEach(test -> say("repeated: " + test));
     }
     if (exitCode == 0) {
       reportSuccess();

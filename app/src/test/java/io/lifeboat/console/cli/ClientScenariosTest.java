@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.console.NeedsTiming;
 import io.lifeboat.console.cli.common.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Slow and cut-off clients get what the switches and the manual promise, on real clusters. */
 @Timeout(300)
 @Tag("integration")
+@NeedsTiming
 class ClientScenariosTest {
   private static final Path FOLDER = Path.of("src/test/resources/clients");
 

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.hunt.PlanGenerator;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.console.NeedsTiming;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.scenario.BuiltInScenarios;
 import io.lifeboat.console.application.state.ChecksumCheck;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(3_600)
 @ExtendWith(OpenFileRules.class)
 @Tag("integration")
+@NeedsTiming
 class EveryScenarioPlayedTest {
   private static final int TOGETHER = 3;
   private static final long FIRST_DRAWN_SEED = 3_000;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.NeedsTiming;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Timeout(900)
 @EnabledOnOs(OS.LINUX)
+@NeedsTiming
 class MachineSleepTest {
   private static final long SEED = Long.getLong("sleep.seed", 53);
   private static final int PAUSES = Integer.getInteger("sleep.pauses", 10);

@@ -12,6 +12,7 @@ import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import java.util.Optional;
 import javafx.scene.Node;
@@ -182,9 +183,9 @@ class AlarmsTest extends GuiTest {
 
   @Tag("slow")
   @Test
-  void capturesAlarmScreenshots() throws Exception {
+  void alarmsAreNotClippedInAnyLanguageThemeOrSize() throws Exception {
     click("show-alarms");
-    shot("alarms-empty-en-light-1440x900");
+    assertUnclipped("alarms-empty-en-light-1440x900");
     cluster.submit(new IsolateNode(N1, 0));
     cluster.elect(NodeId.of(2));
     cluster.submit(new KillNode(NodeId.of(5), 0));
@@ -192,13 +193,13 @@ class AlarmsTest extends GuiTest {
     await("the alarms", () -> state().alarms().active().size() >= 2);
     select(0);
     click("what-to-do");
-    shot("alarms-en-light-1440x900");
+    assertUnclipped("alarms-en-light-1440x900");
     language(Language.CHINESE);
     size(1000, 700);
-    shot("alarms-zh-light-1000x700");
+    assertUnclipped("alarms-zh-light-1000x700");
     theme(Theme.DARK);
     size(1900, 1060);
-    shot("alarms-zh-dark-1900x1060");
+    assertUnclipped("alarms-zh-dark-1900x1060");
     language(Language.ENGLISH);
     size(1000, 700);
     press(KeyCode.ESCAPE);
@@ -206,7 +207,13 @@ class AlarmsTest extends GuiTest {
     cluster.submit(new KillNode(NodeId.of(3), 0));
     cluster.calm(4);
     await("quorum lost", () -> line(AlarmKind.QUORUM_LOST).isPresent());
-    shot("alarms-en-dark-1000x700");
+    assertUnclipped("alarms-en-dark-1000x700");
+  }
+
+  private void assertUnclipped(String picture) throws Exception {
+    awaitFrames();
+    shot(picture);
+    assertThat(onFx(() -> Clipping.in(stage().getScene()))).as(picture).isEmpty();
   }
 
   private String title(AlarmKey key) {
@@ -224,7 +231,15 @@ class AlarmsTest extends GuiTest {
 
   /** A click just after another alarm took the place of the one before is not taken for it. */
   private void pastTheGrace() {
-    org.awaitility.Awaitility.await().pollDelay(java.time.Duration.ofMillis(700)).until(() -> true);
+    await("the banner settles", () -> banner().acknowledgement().possible());
+  }
+
+  private AlarmBanner banner() {
+    Node node = find("banner-title");
+    while (!(node instanceof AlarmBanner banner)) {
+      node = node.getParent();
+    }
+    return banner;
   }
 
   private int rows() {

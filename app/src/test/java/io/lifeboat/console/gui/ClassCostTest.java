@@ -3,12 +3,12 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.lifeboat.console.Pacing;
 import io.lifeboat.console.application.classroom.JavaProcess;
 import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.application.classroom.ScriptedClass;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,7 +44,7 @@ class ClassCostTest extends ClassConsoleTest {
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     long cpu = machine.getProcessCpuTime();
     long started = System.nanoTime();
-    Awaitility.await().pollDelay(EACH).atMost(EACH.multipliedBy(2)).until(() -> true);
+    Pacing.pause(EACH);
     return (machine.getProcessCpuTime() - cpu) / (double) (System.nanoTime() - started);
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.gui;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.Pacing;
 import io.lifeboat.console.application.scenario.comparison.ComparisonRunner;
 import io.lifeboat.console.application.settings.Preferences;
 import io.lifeboat.console.application.settings.ThemeChoice;
@@ -551,7 +552,7 @@ abstract class GuiTest {
 
   void pauseAsSpeaker() throws Exception {
     awaitFrames();
-    org.awaitility.Awaitility.await().pollDelay(SPEAKERS_PAUSE).until(() -> true);
+    Pacing.pause(SPEAKERS_PAUSE);
   }
 
   void await(String what, BooleanSupplier condition) {
@@ -626,7 +627,7 @@ abstract class GuiTest {
     if (!TAKES_SHOTS) {
       return;
     }
-    org.awaitility.Awaitility.await().pollDelay(Duration.ofMillis(350)).until(() -> true);
+    Pacing.pause(Duration.ofMillis(350));
     onFx(() -> Shots.take(name));
   }
 

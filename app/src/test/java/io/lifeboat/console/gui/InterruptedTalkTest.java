@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.NeedsTiming;
+import io.lifeboat.console.Pacing;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
@@ -36,6 +38,7 @@ import org.testfx.api.FxToolkit;
 
 /** Talks with questions and jumps, in the whole console on real clusters. */
 @Timeout(1_800)
+@NeedsTiming
 class InterruptedTalkTest extends GuiTest {
   static final List<String> NAMES = TalkTest.NAMES;
   private static final Logger log = LoggerFactory.getLogger(InterruptedTalkTest.class);
@@ -138,7 +141,7 @@ class InterruptedTalkTest extends GuiTest {
             key -> press(KeyCode.getKeyCode(Character.toString(key).toUpperCase(Locale.ROOT))));
     await("the free stage", () -> textOf("caption-line").startsWith("→ back to part " + number));
     // The speaker answers the question.
-    Awaitility.await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
+    Pacing.pause(Duration.ofSeconds(3));
     shot("talk-question");
     goTo(number, "after the keys " + keys, () -> press(KeyCode.PAGE_DOWN));
   }

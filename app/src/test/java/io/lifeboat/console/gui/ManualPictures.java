@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.Pacing;
 import io.lifeboat.console.application.classroom.JavaProcess;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.text.Language;
@@ -72,10 +73,7 @@ class ManualPictures extends GuiTest {
 
   /** A picture needs some history in its charts. */
   private static void letRun(int seconds) {
-    Awaitility.await()
-        .pollDelay(Duration.ofSeconds(seconds))
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> true);
+    Pacing.pause(Duration.ofSeconds(seconds));
   }
 
   private String words(String english, String chinese) {

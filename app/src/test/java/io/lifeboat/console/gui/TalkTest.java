@@ -6,6 +6,8 @@ import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.NeedsTiming;
+import io.lifeboat.console.Pacing;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
@@ -34,6 +36,7 @@ import org.testfx.api.FxToolkit;
 
 /** Demonstrations as a speaker gives them: in the whole console, on real clusters, by clicker. */
 @Timeout(1_200)
+@NeedsTiming
 class TalkTest extends GuiTest {
   static final List<String> NAMES =
       BuiltInDemos.NAMES.stream()
@@ -128,7 +131,7 @@ class TalkTest extends GuiTest {
             .as("a handover is no failover")
             .isTrue();
       }
-      Awaitility.await().pollDelay(Duration.ofSeconds(3)).until(() -> true);
+      Pacing.pause(Duration.ofSeconds(3));
       shot("talk-%s-%02d".formatted(name, number));
       pressAfterPause(KeyCode.PAGE_DOWN);
     }
@@ -194,10 +197,7 @@ class TalkTest extends GuiTest {
           () -> textOf("caption-line").contains("times slower") == isReplay);
       assertClaim(claim, what + ", when it appears");
       if (talksLong) {
-        Awaitility.await()
-            .pollDelay(random.nextInt(6) == 0 ? LONG_TALK : Duration.ofSeconds(3))
-            .atMost(LONG_TALK.multipliedBy(2))
-            .until(() -> true);
+        Pacing.pause(random.nextInt(6) == 0 ? LONG_TALK : Duration.ofSeconds(3));
         assertClaim(claim, what + ", when it goes");
       }
       assertThat(onFx(() -> textOf("caption-line"))).as(what).contains(place);

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.recovery;
 
+import static io.lifeboat.cluster.Pacing.pause;
+
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.Verdict;
@@ -237,7 +239,6 @@ final class DamageRun {
                     record.fact() instanceof Fact.NodeStarted started
                         && started.node().equals(node));
     submit(cluster, new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
-    pause(1_500);
     WriteAudit audit = cluster.auditWrites().toCompletableFuture().get(OUTCOME_S, TimeUnit.SECONDS);
     until(this::digestsAgree, 15_000, "");
     boolean harmless =
@@ -405,12 +406,5 @@ final class DamageRun {
       trouble += command + ": " + outcome.detail() + " ";
     }
     return outcome;
-  }
-
-  private static void pause(long ms) {
-    Awaitility.await()
-        .pollDelay(Duration.ofMillis(ms))
-        .atMost(Duration.ofMillis(ms + 60_000))
-        .until(() -> true);
   }
 }

@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.recovery;
 
+import static io.lifeboat.cluster.Pacing.pause;
+
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.Command;
@@ -180,7 +182,6 @@ final class MemoryDamageRun {
     served += silent ? wrongAnswers(cluster, node, key) : 0;
     pause(random.nextInt(1_000));
     submit(cluster, new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
-    pause(1_000);
     WriteAudit audit = cluster.auditWrites().toCompletableFuture().get(60, TimeUnit.SECONDS);
     if (audit.unreadable() > 0) {
       trouble += audit.unreadable() + " keys could not be read ";
@@ -275,12 +276,5 @@ final class MemoryDamageRun {
     if (!(outcome instanceof Outcome.Ok)) {
       trouble += command + ": " + outcome.detail() + " ";
     }
-  }
-
-  private static void pause(long ms) {
-    Awaitility.await()
-        .pollDelay(Duration.ofMillis(ms))
-        .atMost(Duration.ofMillis(ms + 60_000))
-        .until(() -> true);
   }
 }

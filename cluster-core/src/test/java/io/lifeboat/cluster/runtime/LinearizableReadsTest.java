@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.runtime;
 
+import static io.lifeboat.cluster.Pacing.pause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
@@ -95,7 +96,8 @@ class LinearizableReadsTest {
       }
       pause(1_000);
       cluster.submit(new NemesisCommand.HealAll("the campaign is over"));
-      pause(2_000);
+      long healed = reads(cluster).linearizable();
+      Awaitility.await().until(() -> reads(cluster).linearizable() > healed + 100);
       ReadAudit audit = reads(cluster);
       LOG.warn("Seed {}: {}", seed, audit); // seen in the test log
       return audit;
@@ -153,12 +155,5 @@ class LinearizableReadsTest {
         Set.of(),
         LinkEffect.CUT,
         durationMs);
-  }
-
-  private static void pause(long ms) {
-    Awaitility.await()
-        .pollDelay(Duration.ofMillis(ms))
-        .atMost(Duration.ofMillis(ms + 60_000))
-        .until(() -> true);
   }
 }

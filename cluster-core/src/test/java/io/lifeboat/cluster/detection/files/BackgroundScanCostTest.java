@@ -3,6 +3,7 @@ package io.lifeboat.cluster.detection.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.Pacing;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.SwitchName;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +85,7 @@ class BackgroundScanCostTest {
   }
 
   private static void pass(Duration time) {
-    Awaitility.await().pollDelay(time).atMost(time.plusSeconds(5)).until(() -> true);
+    Pacing.pause(time);
   }
 
   private static double mean(List<Double> values) {

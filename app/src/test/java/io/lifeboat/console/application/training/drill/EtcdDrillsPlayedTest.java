@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.NeedsTiming;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
@@ -41,6 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 @Tag("slow")
 @Timeout(1_800)
+@NeedsTiming
 class EtcdDrillsPlayedTest {
   private static final Logger log = LoggerFactory.getLogger(EtcdDrillsPlayedTest.class);
   private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
