@@ -876,6 +876,49 @@
       </properties>
     </profile>
 
+    <!-- ./mvnw -Pmutation -Dgates=off test-compile: PIT over what decides a verdict or a score, with its quick tests. -->
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <targetClasses>${mutation.classes}</targetClasses>
+              <targetTests>io.lifeboat.cluster.quorum.*,io.lifeboat.cluster.checker.*,io.lifeboat.console.application.training.*</targetTests>
+              <excludedGroups>integration,slow,bench,architecture</excludedGroups>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <argLine>${jvm.flags} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+              <threads>${tests.forks}</threads>
+              <outputFormats>HTML,CSV</outputFormats>
+              <failWhenNoMutations>false</failWhenNoMutations>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+      <properties>
+        <mutation.classes>io.lifeboat.cluster.quorum.*,io.lifeboat.cluster.checker.*,io.lifeboat.console.application.training.drill.score.*</mutation.classes>
+      </properties>
+    </profile>
+
     <!-- ./mvnw -Prun [-Drun.arguments="run leader-loss"]: builds, and starts the console. -->
     <profile>
       <id>run</id>

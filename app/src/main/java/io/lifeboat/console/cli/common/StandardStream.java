@@ -37,6 +37,10 @@ public enum StandardStream {
   /** Java only tells whether input and output are both a terminal. This call slows the start. */
   @SuppressWarnings("restricted")
   private boolean isTerminal() {
+    if (!StandardStream.class.getModule().isNativeAccessEnabled()) {
+      // Java would print a warning. All launchers enable it.
+      return false;
+    }
     try {
       Linker linker = Linker.nativeLinker();
       SymbolLookup library = linker.defaultLookup();

@@ -83,8 +83,9 @@ class LiveCommandsTest {
   void redirectedOutputIsUtf8WhateverTheCodePage(@TempDir Path home) throws Exception {
     String script =
         """
+        MAIN=io.lifeboat.console.Launcher
         FLAGS="-XX:TieredStopAtLevel=1 -Dstdout.encoding=Cp1252 -Dstderr.encoding=GBK"
-        lifeboat() { "$JAVA" $FLAGS io.lifeboat.console.Launcher "$@"; }
+        lifeboat() { "$JAVA" --enable-native-access=ALL-UNNAMED $FLAGS $MAIN "$@"; }
         lifeboat new drill --lang zh > mine.json
         lifeboat new drill --lang zh --out saved.json > /dev/null
         cmp mine.json saved.json
