@@ -3,7 +3,7 @@
 # console's cache and class path, each of them would load the window's classes and open Python's jars.
 # Only is_client works without java.sh.
 
-readonly CLIENT_FLAGS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData'
+readonly CLIENT_FLAGS='--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData'
 
 is_client() { # ARGUMENTS...
   case ${1:-} in
