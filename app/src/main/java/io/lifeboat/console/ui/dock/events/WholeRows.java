@@ -24,7 +24,13 @@ final class WholeRows extends Region {
     double row = list.getFixedCellSize();
     double frame = list.snappedTopInset() + list.snappedBottomInset();
     double rows = Math.max(1, Math.floor((getHeight() - frame) / row));
+    double before = list.getHeight();
     list.resizeRelocate(0, 0, getWidth(), row > 0 ? rows * row + frame : getHeight());
+    if (list.getHeight() != before) {
+      // The position is a fraction of what is hidden, which has changed.
+      list.layout();
+      scrollBy(0);
+    }
   }
 
   private void onScroll(ScrollEvent e) {
