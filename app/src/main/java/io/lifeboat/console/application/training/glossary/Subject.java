@@ -1,12 +1,8 @@
 package io.lifeboat.console.application.training.glossary;
 
-import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.KeysByName;
-import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SubjectMsg;
 import io.lifeboat.console.application.training.demo.ShowMe;
-import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
-import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,19 +10,19 @@ import org.jspecify.annotations.Nullable;
 
 /** What users look for by their own words, and what explains it. */
 public enum Subject {
-  RETRIES(ShowMe.RETRY_STORM, 0, DegradationPanelMsg.PANEL, Term.RETRY_STORM, Term.RETRY_BUDGET),
-  PARTITION(ShowMe.PARTITION, 4, null, Term.PARTITION, Term.SPLIT_BRAIN, Term.STALE_LEADER),
-  QUORUM(ShowMe.LOST_QUORUM, 3, null, Term.QUORUM, Term.QUORUM_MARGIN),
-  ELECTION(ShowMe.ELECTION, 1, null, Term.ELECTION, Term.FAILOVER, Term.LEADER, Term.VOTE),
-  REPLICATION(null, 2, null, Term.LOG, Term.COMMIT_INDEX, Term.ACKNOWLEDGED_WRITE),
-  CORRUPTION(ShowMe.CORRUPTION, 0, DetectionPanelMsg.PANEL, Term.CHECKSUM, Term.DIGEST, Term.SCAN),
-  BACKUP(null, 0, DetectionPanelMsg.PANEL, Term.BACKUP),
-  SNAPSHOT(null, 0, null, Term.SNAPSHOT),
-  TIMEOUT(null, 0, null, Term.ELECTION_TIMEOUT, Term.NOT_KNOWN),
-  LATENCY(null, 0, null, Term.P99),
-  BREAKER(null, 0, DegradationPanelMsg.PANEL, Term.BREAKER),
-  OVERLOAD(ShowMe.OVERLOAD, 0, DegradationPanelMsg.PANEL, Term.SHED, Term.DEGRADE),
-  DEBRIEF(null, 0, DrillMsg.PANEL, Term.DEBRIEF, Term.DRILL);
+  RETRIES(ShowMe.RETRY_STORM, 0, Term.RETRY_STORM, Term.RETRY_BUDGET),
+  PARTITION(ShowMe.PARTITION, 4, Term.PARTITION, Term.SPLIT_BRAIN, Term.STALE_LEADER),
+  QUORUM(ShowMe.LOST_QUORUM, 3, Term.QUORUM, Term.QUORUM_MARGIN),
+  ELECTION(ShowMe.ELECTION, 1, Term.ELECTION, Term.FAILOVER, Term.LEADER, Term.VOTE),
+  REPLICATION(null, 2, Term.LOG, Term.COMMIT_INDEX, Term.ACKNOWLEDGED_WRITE),
+  CORRUPTION(ShowMe.CORRUPTION, 0, Term.CHECKSUM, Term.DIGEST, Term.SCAN),
+  BACKUP(null, 0, Term.BACKUP),
+  SNAPSHOT(null, 0, Term.SNAPSHOT),
+  TIMEOUT(null, 0, Term.ELECTION_TIMEOUT, Term.NOT_KNOWN),
+  LATENCY(null, 0, Term.P99),
+  BREAKER(null, 0, Term.BREAKER),
+  OVERLOAD(ShowMe.OVERLOAD, 0, Term.SHED, Term.DEGRADE),
+  DEBRIEF(null, 0, Term.DEBRIEF, Term.DRILL);
 
   private static final KeysByName<Subject> WORDS =
       KeysByName.of(Subject.class, SubjectMsg.class, "*");
@@ -34,16 +30,12 @@ public enum Subject {
   private final @Nullable ShowMe showMe;
   private final int section;
 
-  @SuppressWarnings("ImmutableEnumChecker") // every key is a constant of an enum
-  private final @Nullable MessageKey page;
-
   @SuppressWarnings("ImmutableEnumChecker") // the list is unmodifiable
   private final List<Term> terms;
 
-  Subject(@Nullable ShowMe showMe, int section, @Nullable MessageKey page, Term... terms) {
+  Subject(@Nullable ShowMe showMe, int section, Term... terms) {
     this.showMe = showMe;
     this.section = section;
-    this.page = page;
     this.terms = List.of(terms);
   }
 
@@ -71,10 +63,5 @@ public enum Subject {
 
   public Optional<ShowMe> showMe() {
     return Optional.ofNullable(showMe);
-  }
-
-  /** The name of the page on which it can be tried. */
-  public Optional<MessageKey> page() {
-    return Optional.ofNullable(page);
   }
 }

@@ -1,9 +1,13 @@
 package io.lifeboat.console.ui.shell.palette;
 
+import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.training.glossary.Glossary;
 import io.lifeboat.console.application.training.glossary.Primer;
 import io.lifeboat.console.application.training.glossary.Subject;
 import io.lifeboat.console.application.training.glossary.Term;
+import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
+import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.HelpMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.keys.ShellCommand;
@@ -12,6 +16,7 @@ import io.lifeboat.console.ui.shell.glossary.ShowMeOffer;
 import io.lifeboat.console.ui.shell.help.HelpView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -91,11 +96,21 @@ public final class HelpEntries {
     List<String> words =
         Stream.of(Subject.values())
             .filter(
-                subject -> subject.page().map(i18n::text).filter(page.name()::equals).isPresent())
+                subject -> pageOf(subject).map(i18n::text).filter(page.name()::equals).isPresent())
             .flatMap(subject -> subject.words().stream())
             .toList();
     return words.isEmpty()
         ? page
         : PaletteEntry.of(page.name(), i18n.text(HelpMsg.PAGE_LINE), page.run()).withWords(words);
+  }
+
+  /** The name of the page on which a subject can be tried. */
+  private static Optional<MessageKey> pageOf(Subject subject) {
+    return switch (subject) {
+      case RETRIES, BREAKER, OVERLOAD -> Optional.of(DegradationPanelMsg.PANEL);
+      case CORRUPTION, BACKUP -> Optional.of(DetectionPanelMsg.PANEL);
+      case DEBRIEF -> Optional.of(DrillMsg.PANEL);
+      case PARTITION, QUORUM, ELECTION, REPLICATION, SNAPSHOT, TIMEOUT, LATENCY -> Optional.empty();
+    };
   }
 }
