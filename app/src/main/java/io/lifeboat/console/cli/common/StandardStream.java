@@ -9,6 +9,7 @@ import java.lang.foreign.ValueLayout;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import org.slf4j.LoggerFactory;
 
 /** An output stream of this process. */
 public enum StandardStream {
@@ -47,8 +48,8 @@ public enum StandardStream {
       MemorySegment isatty = library.find("isatty").or(() -> library.find("_isatty")).orElseThrow();
       FunctionDescriptor type = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
       return (int) linker.downcallHandle(isatty, type).invokeExact(number) != 0;
-    } catch (Throwable _) {
-      // A system without this function.
+    } catch (Throwable e) {
+      LoggerFactory.getLogger(StandardStream.class).debug("isatty cannot be called", e);
       return false;
     }
   }
