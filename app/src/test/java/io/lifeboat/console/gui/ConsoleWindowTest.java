@@ -175,13 +175,14 @@ class ConsoleWindowTest extends GuiTest {
 
   @Test
   void panelNameInPaletteShowsPanelInMainWindow() throws Exception {
+    assertThat(isThere("show-hosts")).as("in the rail while unused").isFalse();
     press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));
     type("hosts");
     press(KeyCode.ENTER);
 
     await("its page", () -> isThere("hosts-turn-on"));
-    assertThat(isThere("show-hosts")).as("in the rail while unused").isFalse();
+    await("its place in the rail", () -> isThere("show-hosts"));
   }
 
   @Test

@@ -107,8 +107,7 @@ class LedExerciseTest extends GuiTest {
     adopt(instructor);
     size(1440, 900);
     await("the window", () -> isThere("overview"));
-    click("show-drills");
-    teach("drill-lead");
+    openByPalette("Run as instructor");
     until("the instructor's window", () -> isThere("instructor-mark"));
     until("the trainee's window", () -> trainee() != null);
     look(instructor);

@@ -71,6 +71,7 @@ class NewClusterTest extends GuiTest {
       adopt(console.stage());
       size(1440, 900);
       await("a leader", () -> textOf("status-leader").startsWith("n1 leads"));
+      click("details");
       openByPalette("Hosts");
       click("hosts-turn-on");
       onFx(
@@ -106,6 +107,7 @@ class NewClusterTest extends GuiTest {
       click("new-cluster-paxos");
       click("new-cluster-start");
       await("Paxos", () -> textOf("run-facts").startsWith("Paxos"));
+      click("details");
       click("show-safety");
       await("its properties", () -> textOf("safety-summary").contains("of Paxos hold"));
       assertThat(onFx(() -> isThere("vote-guard"))).isFalse();

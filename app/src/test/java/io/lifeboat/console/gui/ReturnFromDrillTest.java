@@ -152,7 +152,7 @@ class ReturnFromDrillTest extends GuiTest {
     await("the question again", () -> isThere("window-question"));
     requestClose();
     await("the end", () -> !stage().isShowing());
-    assertThat(folder.resolve("data").resolve("drills.jsonl")).doesNotExist();
+    assertThat(folder.resolve("data").resolve("drill-history.jsonl")).doesNotExist();
   }
 
   @Test
@@ -166,7 +166,7 @@ class ReturnFromDrillTest extends GuiTest {
     click("drill-finish");
     click("drill-finish-confirm");
     await("the debrief alone", () -> isThere("debrief-end") && !isThere("window-question"));
-    await("the score", () -> Files.exists(folder.resolve("data").resolve("drills.jsonl")));
+    await("the score", () -> Files.exists(folder.resolve("data").resolve("drill-history.jsonl")));
 
     requestClose();
     await("the end", () -> !stage().isShowing());

@@ -61,7 +61,7 @@ class SavedChoicesTest extends GuiTest {
     try {
       adopt(console.stage());
       await("the window", () -> isThere("overview"));
-      openByPalette(drill);
+      openByPalette("Start " + drill);
       await("the briefing", () -> isThere("drill-begin"));
       awaitFrames();
       assertThat(isThere("show-links")).isTrue();
