@@ -53,7 +53,7 @@ record DerivedState(StateBuilder builder) {
             ? TimelineReducer.onRunEnded(builder.timeline, builder.at)
             : TimelineReducer.updateLanes(
                 builder.timeline,
-                TimelineLanes.moments(builder.nodes.views()),
+                TimelineLanes.moments(builder.nodes.views(), builder.detection),
                 TimelineLanes.leadership(builder.service, builder.cluster.elected()),
                 builder.at,
                 builder.sequence);

@@ -81,6 +81,7 @@ final class ReducerStep {
         builder.cluster.nodes() != before.nodes() || builder.cluster.members() != before.members();
     KnownDamage damage = builder.cluster.damage();
     if (damage != before.damage()) {
+      builder.structureChanged = true;
       builder.detection = DetectionReducer.withDamage(builder.detection, damage);
       builder.ledger = FaultLedgerReducer.withDamage(builder.ledger, damage.injected());
     }

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.quorum.ElectionWinner;
+import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.timeline.IsolationSpan;
@@ -25,15 +26,15 @@ final class TimelineLanes {
   }
 
   /** The nodes for the timeline. */
-  static List<NodeMoment> moments(List<ObservedNode> nodes) {
+  static List<NodeMoment> moments(List<ObservedNode> nodes, DetectionState detection) {
     List<NodeMoment> moments = new ArrayList<>(nodes.size());
     for (ObservedNode node : nodes) {
-      moments.add(moment(node));
+      moments.add(moment(node, detection.isDamaged(node.node())));
     }
     return moments;
   }
 
-  private static NodeMoment moment(ObservedNode node) {
+  private static NodeMoment moment(ObservedNode node, boolean damaged) {
     boolean takesPart =
         switch (node.status()) {
           case STARTING, RUNNING, FROZEN -> node.role() != Role.INACTIVE;
@@ -47,6 +48,7 @@ final class TimelineLanes {
         node.node(),
         node.status(),
         takesPart ? new RoleBand(node.role(), node.term(), node.ready(), node.staleLeader()) : null,
-        cut);
+        cut,
+        damaged);
   }
 }

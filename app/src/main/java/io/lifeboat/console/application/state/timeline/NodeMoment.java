@@ -9,6 +9,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param role null while it takes no part in Raft
  * @param cut null while its links are not cut
+ * @param damaged whether damage was found in it, and is not repaired
  */
 public record NodeMoment(
-    NodeId node, NodeStatus status, @Nullable RoleBand role, @Nullable IsolationSpan cut) {}
+    NodeId node,
+    NodeStatus status,
+    @Nullable RoleBand role,
+    @Nullable IsolationSpan cut,
+    boolean damaged) {}

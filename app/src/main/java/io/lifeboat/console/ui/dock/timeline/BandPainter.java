@@ -72,12 +72,14 @@ final class BandPainter {
   void drawNode(NodeLanes lanes) {
     List<Band> roles = bandsOf(visible(lanes.roles()), this::roleBand);
     List<Band> statuses = bandsOf(visible(lanes.statuses()), this::statusBand);
-    roles.forEach(this::draw);
-    statuses.forEach(this::draw);
-    // A status lies over the role, so the role's words keep clear of it.
-    statuses.forEach(this::label);
-    statuses.forEach(band -> space.take(band.box.x0(), band.box.x1()));
-    roles.forEach(this::label);
+    List<Band> damage = bandsOf(visible(lanes.damage()), (box, _) -> named(Symbol.DAMAGED, box));
+    List<List<Band>> layers = List.of(roles, damage, statuses);
+    layers.forEach(layer -> layer.forEach(this::draw));
+    // The words of a layer keep clear of what lies over it.
+    for (List<Band> layer : layers.reversed()) {
+      layer.forEach(this::label);
+      layer.forEach(band -> space.take(band.box.x0(), band.box.x1()));
+    }
     drawAll(bandsOf(visible(lanes.cuts()), this::cutBand));
   }
 
@@ -104,9 +106,14 @@ final class BandPainter {
 
   private List<String> namesOf(List<FaultSpan> faults) {
     List<Text> names = faults.stream().map(BandPainter::nameOf).toList();
-    return List.of(
-        i18n.text(TimelineMsg.BAND_FAULT_NAMES, names),
-        i18n.text(TimelineMsg.BAND_FAULT_COUNT, names.size()));
+    String all = i18n.text(TimelineMsg.BAND_FAULT_NAMES, names);
+    // No count: damage is a fault to the user, but lasts in its node's lane.
+    return names.size() == 1
+        ? List.of(all, i18n.text(TimelineMsg.BAND_FAULT))
+        : List.of(
+            all,
+            i18n.text(TimelineMsg.BAND_FAULT_FIRST, names.getFirst()),
+            i18n.text(TimelineMsg.BAND_FAULTS));
   }
 
   private static Text nameOf(FaultSpan fault) {

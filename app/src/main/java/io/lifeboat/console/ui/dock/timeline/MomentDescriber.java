@@ -76,6 +76,10 @@ final class MomentDescriber {
     } else if (status == null) {
       said.add(i18n.text(TimelineMsg.MOMENT_NO_ROLE, lanes.node()));
     }
+    Interval<Boolean> damage = lanes.damage().at(micros);
+    if (damage != null) {
+      said.add(withDuration(Text.of(TimelineMsg.MOMENT_DAMAGED), damage));
+    }
     Interval<IsolationSpan> cut = lanes.cuts().at(micros);
     if (cut != null) {
       Text what =

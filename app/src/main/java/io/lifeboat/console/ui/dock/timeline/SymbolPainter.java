@@ -52,8 +52,12 @@ final class SymbolPainter {
       case CONFIGURATION -> pen.drawRectangle(x, y, size - 1, size - 1, palette.text(), true);
       case MESSAGE -> pen.drawRectangle(x, y, 3, size, palette.notice(), true);
       case COMPACTION -> pen.drawRectangle(x, y, size - 2, size - 2, palette.muted(), false);
-      case NO_LEADER, KILLED, QUARANTINED -> drawHatched(box, palette.alarm());
-      case REFUSED -> drawHatched(box, palette.risk());
+      case NO_LEADER, QUARANTINED -> drawHatched(box, palette.alarm());
+      case KILLED -> {
+        drawHatched(box, palette.muted());
+        pen.outline(box.x0, box.x1, box.y, box.height, palette.alarm(), 1);
+      }
+      case REFUSED, DAMAGED -> drawHatched(box, palette.risk());
       case PAUSED, STOPPED, REMOVED -> drawHatched(box, palette.muted());
       case OUTAGE -> fill(box, palette.alarm());
       case LEADER -> fill(box, palette.leader());

@@ -61,7 +61,9 @@ public final class WorkspaceLayout {
   }
 
   private static double pageHeight(double height) {
-    return Math.max(0.5, 1 - Math.clamp(height * 0.3, 170, 330) / height);
+    // In a low window, the timeline gets what the ring can spare, until five lanes are readable.
+    double dock = Math.max(Math.clamp(height - 360, 170, 215), Math.min(height * 0.3, 330));
+    return Math.max(0.5, 1 - dock / height);
   }
 
   public Node pane() {

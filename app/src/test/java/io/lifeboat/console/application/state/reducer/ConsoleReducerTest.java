@@ -21,6 +21,7 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ClientRates;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DamageRun;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.InjectedFault;
@@ -400,6 +401,19 @@ class ConsoleReducerTest {
     assertThat(served.events())
         .extracting(event -> Messages.strict(Language.ENGLISH).format(event.title()))
         .contains("Clients are served again, after 12 s.");
+  }
+
+  @Test
+  void timelineShowsDamageFromWhenItIsFound() {
+    Facts facts = Facts.healthy(3).pause(1_000);
+    long before = facts.state().nowMicros();
+    ConsoleState state =
+        facts.pause(1_000).add(DamageRun.differ(30, List.of(NodeId.of(3)))).pause(1_000).state();
+
+    assertThat(state.timeline().nodes())
+        .filteredOn(lanes -> lanes.damage().at(state.nowMicros()) != null)
+        .singleElement()
+        .matches(lanes -> lanes.node().equals(NodeId.of(3)) && lanes.damage().at(before) == null);
   }
 
   @Test
