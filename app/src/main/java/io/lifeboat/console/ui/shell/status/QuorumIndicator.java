@@ -38,6 +38,9 @@ final class QuorumIndicator extends HBox {
               ? "unknown"
               : i < available ? "present" : available < pips.quorum() ? "needed" : "missing";
       pip.getStyleClass().addAll("pip", kind);
+      if (available != null && i < available && i >= available - pips.damaged()) {
+        pip.getStyleClass().add("damaged");
+      }
       if (i == pips.quorum()) {
         setMargin(pip, new Insets(0, 0, 0, 5));
       }

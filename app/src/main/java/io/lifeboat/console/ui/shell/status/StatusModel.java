@@ -63,7 +63,7 @@ record StatusModel(
    *
    * @param available how many work together; null when that is not known
    */
-  record Pips(int voters, int quorum, @Nullable Integer available) {}
+  record Pips(int voters, int quorum, @Nullable Integer available, int damaged) {}
 
   private record StateLabel(Text text, Tone tone) {
     StateLabel(Tone tone, FrameMsg key, Object... arguments) {
@@ -86,7 +86,11 @@ record StatusModel(
         level(state),
         leader(service),
         service.leader() != null && service.leaderReady(),
-        new Pips(service.voters(), service.quorum(), known ? (Integer) service.available() : null),
+        new Pips(
+            service.voters(),
+            service.quorum(),
+            known ? (Integer) service.available() : null,
+            countDamagedVoters(state)),
         known ? quorum(state) : Text.of(FrameMsg.QUORUM_NOT_KNOWN),
         state
             .degradation()
@@ -165,12 +169,7 @@ record StatusModel(
     if (margin < 0) {
       return Text.of(UiMsg.QUORUM_LOST, -margin);
     }
-    // A damaged node may still vote, but it is no reserve.
-    long damaged =
-        state.nodes().stream()
-            .filter(ObservedNode::canParticipate)
-            .filter(state::isDamaged)
-            .count();
+    int damaged = countDamagedVoters(state);
     if (margin > 0 && damaged > 0) {
       return Text.of(UiMsg.QUORUM_DAMAGED, damaged);
     }
@@ -180,6 +179,15 @@ record StatusModel(
     // A trainee sees whom the leader hears, but not whether the followers reach each other.
     return Text.of(
         state.ledger().hidden() ? UiMsg.QUORUM_MARGIN_AT_MOST : UiMsg.QUORUM_MARGIN, margin);
+  }
+
+  /** A damaged node may still vote, but it is no reserve. */
+  private static int countDamagedVoters(ConsoleState state) {
+    return (int)
+        state.nodes().stream()
+            .filter(ObservedNode::canParticipate)
+            .filter(state::isDamaged)
+            .count();
   }
 
   private static StateLabel writes(WriteCount count) {

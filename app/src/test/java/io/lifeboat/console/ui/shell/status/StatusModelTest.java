@@ -66,7 +66,7 @@ class StatusModelTest {
     assertThat(row(facts.killed(2).killed(3)))
         .isEqualTo("At risk | n1 leads · term 1 | no node may fail");
     assertThat(row(facts.killed(1))).isEqualTo("Down | No leader · term 1 | 1 more needed");
-    assertThat(StatusModel.of(facts.state()).pips()).isEqualTo(new StatusModel.Pips(5, 3, 2));
+    assertThat(StatusModel.of(facts.state()).pips()).isEqualTo(new StatusModel.Pips(5, 3, 2, 0));
   }
 
   @Test
@@ -205,5 +205,6 @@ class StatusModelTest {
     Facts facts =
         serving(3).fault("f1", FaultKind.STATE, 3, FaultPhase.COMPLETED, null, "1 bit", "c1");
     assertThat(row(facts)).endsWith("| 1 damaged voter");
+    assertThat(StatusModel.of(facts.state()).pips().damaged()).isOne();
   }
 }
