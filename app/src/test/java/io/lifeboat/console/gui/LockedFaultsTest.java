@@ -34,7 +34,11 @@ class LockedFaultsTest extends GuiTest {
       case "palette" -> press(KeyCode.SHORTCUT, KeyCode.K);
       default -> {}
     }
-    await("the reason", () -> textOf(place + "-locked").equals("Heal all has locked faults."));
+    await(
+        "the reason",
+        () ->
+            textOf(place + "-locked")
+                .equals("Heal all has locked faults, to let the cluster recover."));
     awaitFrames();
     shot("locked-" + place);
     assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
@@ -45,6 +49,15 @@ class LockedFaultsTest extends GuiTest {
     assertThat(cluster.asked()).containsExactly(new NemesisCommand.RearmFaults());
     cluster.tell(new Fact.FaultsRearmed());
     await("no notice", () -> !isThere(place + "-locked"));
+  }
+
+  @Test
+  void pointingAtLockedButtonLeavesNoticeInSight() throws Exception {
+    await("the reason", () -> isThere("strip-unlock"));
+    hover("quick-kill-leader");
+    awaitFrames();
+    assertThat(onFx(() -> !isThere("quick-preview") || find("quick-preview").getOpacity() == 0))
+        .isTrue();
   }
 
   @Test

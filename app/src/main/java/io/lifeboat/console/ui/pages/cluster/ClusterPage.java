@@ -53,16 +53,17 @@ public final class ClusterPage extends BorderPane {
     chips = new FaultChips(context.actions(), i18n, handlers.openList);
     replay = new ActionButton("replay-slowly", handlers.replay, "small");
     replay.setMinWidth(USE_PREF_SIZE);
+    LockNotice lock = new LockNotice("strip", context);
     HBox.setHgrow(chips, Priority.ALWAYS);
     strip.managedProperty().bind(strip.visibleProperty());
-    below =
-        Boxes.column(
-            "below-picture", new HBox(8, new LockNotice("strip", context), chips, replay), strip);
+    below = Boxes.column("below-picture", new HBox(8, lock, chips, replay), strip);
     below.setMinWidth(0);
     below.visibleProperty().bind(context.display().presentingProperty().not());
     below.managedProperty().bind(below.visibleProperty());
     Label preview = strip.preview();
     preview.setManaged(false);
+    // It would only repeat the notice, and cover its button.
+    preview.opacityProperty().bind(lock.visibleProperty().map(isLocked -> isLocked ? 0 : 1));
     setCenter(picture);
     setBottom(below);
     getChildren().add(preview);
