@@ -336,6 +336,12 @@ class DrillViewsTest extends GuiTest {
     selectedAfterRingClicks(3);
     choose(MalfunctionKind.LINK_CUT);
     assertThat(selectedAfterRingClicks(1, 2)).containsExactly("n1", "n2");
+
+    choose(MalfunctionKind.NODE_KILLED);
+    selectedAfterRingClicks(1);
+    click("drill-say");
+    until("the diagnosis", () -> textOf("drill-diagnosis-note").contains("✓ Correct"));
+    assertThat(isThere("drill-diagnoses")).as("the miss that was corrected").isFalse();
   }
 
   @Test

@@ -100,9 +100,16 @@ public final class DrillFrame extends HBox {
     clock.setText(left == null ? "" : ProgressFormatter.formatTime(left));
     task.setText(status == null ? "" : currentTask(status));
     wholeTask.setText(task.getText());
-    points.setText(status == null ? "" : i18n.text(DrillMsg.FRAME_POINTS, status.points()));
+    points.setText(status == null ? "" : describePoints(status));
     tasks.show(i18n, DrillMsg.FRAME_TASKS, DrillMsg.FRAME_TASKS_MEANS, true);
     leave.show(i18n, DrillMsg.LEAVE, DrillMsg.LEAVE_MEANS, true);
+  }
+
+  private String describePoints(DrillStatus status) {
+    DrillScore score = status.score();
+    return score == null || status.phase() == DrillStatus.Phase.RUNNING
+        ? i18n.text(DrillMsg.FRAME_POINTS, status.points())
+        : i18n.text(DrillMsg.FRAME_SCORE, score.points(), score.of());
   }
 
   /** The most urgent open task with a time limit, or the drill's phase. */

@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -308,13 +309,15 @@ public final class DrillPanel extends BorderPane {
     return task.task().id().equals(id);
   }
 
-  /** Lists the diagnoses, except the one whose verdict the form shows. */
+  /** Lists the diagnoses, except the one that the form shows and misses that were corrected. */
   private void showDiagnoses(DrillStatus status) {
     List<Diagnosis> all = status.diagnoses();
+    int listed = all.size() - (diagnosis.isVisible() && currentAnswer(status) != null ? 1 : 0);
     List<Diagnosis> earlier =
-        diagnosis.isVisible() && currentAnswer(status) != null
-            ? all.subList(0, all.size() - 1)
-            : all;
+        IntStream.range(0, listed)
+            .filter(i -> all.get(i).right() || all.stream().skip(i).noneMatch(Diagnosis::right))
+            .mapToObj(all::get)
+            .toList();
     Labels.setShown(given, !earlier.isEmpty());
     if (earlier.equals(shownDiagnoses)) {
       return;
