@@ -13,6 +13,7 @@ import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.DataLoss;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
@@ -122,6 +123,13 @@ public final class TerminalService {
             .map(each -> OperatorName.sign(each, OperatorName.current()))
             .toList();
     TerminalReply reply = carryOut(all, request.kind(), messages);
+    if (all.getFirst() instanceof NemesisCommand.HealAll
+        && request.kind() != TerminalRequest.Kind.PREVIEW
+        && reply.result() == Result.DONE
+        && RecoveryPlan.of(observed.state()).steps().stream()
+            .anyMatch(step -> step.command() != null)) {
+      reply = reply.withNote(messages.get(TerminalMsg.HEALING_LEFT));
+    }
     boolean meetsLock =
         all.getFirst() instanceof NemesisCommand.HealAll
             || all.getFirst() instanceof NemesisCommand.Inject;

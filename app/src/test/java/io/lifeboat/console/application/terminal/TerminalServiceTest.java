@@ -18,6 +18,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.state.DamageRun;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.terminal.TerminalReply.Result;
@@ -130,6 +131,15 @@ class TerminalServiceTest {
     assertThat(expect(Result.DONE, Kind.STEP, "heal-all")).contains("do rearm");
     assertThat(status()).doesNotContain("Killed");
     assertThat(expect(Result.REFUSED, Kind.STEP, "kill n1")).contains("do rearm");
+  }
+
+  @Test
+  void healAllSaysThatDamageIsLeft() {
+    ScriptedCluster scripted = new ScriptedCluster(3, true);
+    start(scripted);
+    expect(Result.DONE, Kind.STEP, "kill n2");
+    scripted.tell(DamageRun.differ(30, List.of(NodeId.of(3))));
+    assertThat(expect(Result.DONE, Kind.STEP, "heal-all")).contains("left to do");
   }
 
   @Test
