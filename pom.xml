@@ -894,11 +894,11 @@
             </dependencies>
             <configuration>
               <targetClasses>${mutation.classes}</targetClasses>
-              <targetTests>io.lifeboat.cluster.quorum.*,io.lifeboat.cluster.checker.*,io.lifeboat.console.application.training.*</targetTests>
+              <targetTests>io.lifeboat.cluster.quorum.*,io.lifeboat.cluster.checker.*,io.lifeboat.console.application.training.drill.*,io.lifeboat.console.application.training.oncall.*</targetTests>
               <excludedGroups>integration,slow,bench,architecture</excludedGroups>
               <parseSurefireConfig>false</parseSurefireConfig>
               <parseSurefireArgLine>false</parseSurefireArgLine>
-              <argLine>${jvm.flags} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+              <argLine>${jvm.flags} ${jvm.flags.test} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
               <threads>${tests.forks}</threads>
               <outputFormats>HTML,CSV</outputFormats>
               <failWhenNoMutations>false</failWhenNoMutations>
