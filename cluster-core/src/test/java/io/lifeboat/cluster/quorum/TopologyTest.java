@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -93,6 +95,60 @@ class TopologyTest {
         assertThat(left.hasQuorum()).isEqualTo(failing.size() <= model.margin(null));
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 4})
+  void groupsAndMarginMatchDefinitionWithCutLinks(int size) {
+    Set<NodeId> all = nodes(size);
+    for (Set<Link> cut : Sets.powerSet(links(size))) {
+      Topology model = new Topology(all, all, cut);
+      for (NodeId leader : all) {
+        Set<NodeId> largest =
+            Sets.powerSet(all).stream()
+                .filter(
+                    group ->
+                        cut.stream()
+                            .noneMatch(link -> group.containsAll(Set.of(link.from(), link.to()))))
+                .min(
+                    Comparator.<Set<NodeId>>comparingInt(group -> -group.size())
+                        .thenComparing(group -> !group.contains(leader))
+                        .thenComparing(group -> new TreeSet<>(group).toString()))
+                .orElseThrow();
+        assertThat(model.largestGroup(leader)).as("%s, %s", model, leader).isEqualTo(largest);
+        for (Set<NodeId> failing : Sets.powerSet(all)) {
+          assertThat(new Topology(all, Sets.difference(all, failing), cut).hasQuorum())
+              .as("%s without %s", model, failing)
+              .matches(survives -> survives || failing.size() > model.margin(leader));
+        }
+      }
+    }
+  }
+
+  @Test
+  void clientHasNoMarginIfItReachesOnlyMinority() {
+    Topology split = new Topology(nodes(3), nodes(3), Set.of()).withIsolated(N1);
+
+    assertThat(split.marginForClient(N2, N2::equals)).isZero();
+    assertThat(split.marginForClient(N2, N1::equals)).isEqualTo(-1);
+    assertThat(split.marginForClient(N2, _ -> false)).isEqualTo(-2);
+  }
+
+  @Test
+  void nodeIsCutOffOnlyWithAllLinksCutBothWays() {
+    Topology whole = new Topology(nodes(3), nodes(3), Set.of());
+    Topology isolated = whole.withIsolated(N1);
+    Topology deaf = whole.withCutLinks(Set.of(new Link(N2, N1), new Link(N3, N1)));
+    Topology mute = whole.withCutLinks(Set.of(new Link(N1, N2), new Link(N1, N3)));
+    Topology alone = new Topology(nodes(1), nodes(1), Set.of()).withIsolated(N1);
+
+    assertThat(List.of(isolated, alone)).allMatch(model -> model.isCutOff(N1));
+    assertThat(List.of(whole, deaf, mute)).noneMatch(model -> model.isCutOff(N1));
+    assertThat(List.of(deaf, mute)).allMatch(model -> model.isPartlyCut(N1));
+    assertThat(isolated.isCutOff(N2)).isFalse();
+    assertThat(whole.withCutLinks(Set.of(new Link(N2, N3))).isPartlyCut(N1)).isFalse();
+    assertThat(isolated.withCutLinks(Set.of(new Link(N2, N3))).withRejoined(N1).cut())
+        .containsExactly(new Link(N2, N3));
   }
 
   @Test

@@ -46,6 +46,45 @@ class LinearizabilityMonitorTest {
     }
   }
 
+  /** What a segment leaves to the next ones: possible values, and writes that may still act. */
+  @Property(tries = 3000)
+  void agreesWithBruteForceSearchAcrossSegments(
+      @ForAll long seed, @ForAll Mix mix, @ForAll @IntRange(max = 3) int values) {
+    RandomHistory random = new RandomHistory(seed, mix, values, 35);
+    List<ClientOperation> history = random.withOtherRead(random.withOtherRead(random.sparse(8)));
+    assertThat(follow(history, 7).verdict())
+        .as("%s", history)
+        .isEqualTo(EveryOrder.isLinearizable(history) ? Verdict.HOLDS : Verdict.BROKEN);
+  }
+
+  @Test
+  void unansweredWritesActOnceEachAcrossSegments() {
+    List<ClientOperation> history =
+        new ArrayList<>(List.of(lostWrite("a", "x", 0), lostWrite("b", "x", 1)));
+    for (int round = 1; round <= 3; round++) {
+      history.add(write("c", "v" + round, 100 * round, 100 * round + 1));
+      history.add(read("c", "x", 100 * round + 50, 100 * round + 51));
+      assertThat(follow(history, 7).verdict())
+          .isEqualTo(round <= 2 ? Verdict.HOLDS : Verdict.BROKEN);
+    }
+  }
+
+  @Test
+  void exhaustedBudgetIsNotKnown() {
+    LinearizabilityMonitor monitor =
+        new LinearizabilityMonitor(new CheckLimits(1, Duration.ofMinutes(5)), StartingValue.ABSENT);
+    monitor.add(List.of(write("a", "x", 0, 1)), 2);
+    monitor.add(
+        List.of(
+            write("a", "y", 10, 20),
+            write("b", "y", 11, 21),
+            write("c", "z", 12, 22),
+            read("d", "never", 13, 23)),
+        END);
+    assertThat(monitor.result().verdict()).isEqualTo(Verdict.NOT_KNOWN);
+    assertThat(monitor.result().limit()).isNotNull();
+  }
+
   /** Gives the operations in the order of their ends, as a run does. */
   private static LinearizabilityResult follow(List<ClientOperation> history, int step) {
     LinearizabilityMonitor monitor = monitor();

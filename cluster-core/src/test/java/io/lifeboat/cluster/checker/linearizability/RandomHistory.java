@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,10 +54,19 @@ final class RandomHistory {
 
   /** Operations of a correct store. */
   List<ClientOperation> correct(int count, int clients) {
+    return correct(count, at -> 10L * at / clients);
+  }
+
+  /** The same with pauses, in which no answered operation is open. */
+  List<ClientOperation> sparse(int count) {
+    return correct(count, at -> 22L * at);
+  }
+
+  private List<ClientOperation> correct(int count, IntToLongFunction earliestCall) {
     List<Draft> drafts = new ArrayList<>();
     for (int at = 0; at < count; at++) {
       ClientAction action = actions.get(random.nextInt(actions.size()));
-      long called = 10L * at / clients + random.nextInt(10);
+      long called = earliestCall.applyAsLong(at) + random.nextInt(10);
       long ended = called + random.nextInt(20);
       long effect = called + random.nextLong(ended - called + 1);
       drafts.add(new Draft(action, value(), value(), called, effect, ended));
