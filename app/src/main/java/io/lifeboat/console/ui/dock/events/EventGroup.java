@@ -25,6 +25,8 @@ record EventGroup(List<ClusterEvent> events) {
   private static final Set<Category> CAUSES =
       Set.of(Category.PROCESS, Category.LINK, Category.STATE, Category.DETECTION);
 
+  private static final Set<Category> FINDINGS = Set.of(Category.STATE, Category.DETECTION);
+
   /** Splits events at quiet periods, commands, notes and sleeps, and keeps their order. */
   static List<EventGroup> of(List<ClusterEvent> all) {
     List<EventGroup> groups = new ArrayList<>();
@@ -74,8 +76,13 @@ record EventGroup(List<ClusterEvent> events) {
 
   /** The events that stand for the group: its cause, and its result if there is one. */
   List<ClusterEvent> summary() {
+    // Unless a command injects a fault, the damage that is found after it is older.
+    boolean isOperatorsWork =
+        events.getFirst().title().key() == FactsMsg.COMMAND_REQUESTED
+            && events.stream().noneMatch(event -> event.category() == Category.FAULT);
     ClusterEvent cause =
         events.stream()
+            .filter(event -> !isOperatorsWork || !FINDINGS.contains(event.category()))
             .filter(
                 event -> event.severity() == Severity.ABNORMAL && CAUSES.contains(event.category()))
             .findFirst()
@@ -92,6 +99,11 @@ record EventGroup(List<ClusterEvent> events) {
     return title.key() == FactsMsg.LEADER_ELECTED_WITH
         ? new Text(FactsMsg.LEADER_ELECTED, title.arguments().subList(0, 2))
         : title;
+  }
+
+  /** A summary leaves checksums and ids, which stand in parentheses, to the events themselves. */
+  static String withoutAsides(String title) {
+    return title.replaceAll("(“[^”]*”)| \\([^()]*\\)|（[^（）]*）", "$1");
   }
 
   private static boolean isResult(ClusterEvent event) {

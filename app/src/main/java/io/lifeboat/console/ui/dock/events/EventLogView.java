@@ -603,6 +603,7 @@ public final class EventLogView extends BorderPane implements Foldable {
                 group.summary().stream()
                     .map(EventGroup::briefTitle)
                     .map(i18n::text)
+                    .map(EventGroup::withoutAsides)
                     .collect(Collectors.joining(" ")));
       }
     }

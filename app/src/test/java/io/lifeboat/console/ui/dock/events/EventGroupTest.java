@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
+import io.lifeboat.console.application.state.DamageRun;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.FactsMsg;
 import java.util.List;
@@ -33,6 +34,23 @@ class EventGroupTest {
         .extracting(event -> event.title().key())
         .containsExactly(FactsMsg.NODE_KILLED_LEADER, FactsMsg.LEADER_ELECTED);
     assertThat(groups.getLast().severity()).isEqualTo(ClusterEvent.Severity.ABNORMAL);
+  }
+
+  @Test
+  void operatorsCommandLeadsItsGroupThoughOldDamageIsFound() {
+    Facts facts =
+        failover()
+            .requested("c2", new OperatorCommand.StartNode(NodeId.of(1)))
+            .add(DamageRun.differ(30, List.of(NodeId.of(3))));
+
+    assertThat(EventGroup.of(facts.state().events()).getLast().summary().getFirst().title().key())
+        .isEqualTo(FactsMsg.COMMAND_REQUESTED);
+  }
+
+  @Test
+  void summaryDropsAsidesButNoPartOfQuotedKey() {
+    assertThat(EventGroup.withoutAsides("“a (1)” has changed (CRC32C 01d3), in n2（f2）."))
+        .isEqualTo("“a (1)” has changed, in n2.");
   }
 
   @Test
