@@ -53,6 +53,10 @@ class SearchTest extends GuiTest {
       raft | Help: Raft primer and glossary
       shortcuts | All keys
       heartbeat | Heartbeat
+      undo | Heal all
+      disk full | Fill n1’s disk
+      bring node back | Start n1
+      please kill n2 now | Kill n2
       重试 | Show me: a retry storm
       """;
 

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.kit.search;
 
 import java.text.Normalizer;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -64,6 +65,13 @@ public final class FuzzyMatcher {
   /** Whether a longer query, such as a question, has this word in it. */
   static boolean mentions(String typed, String word) {
     return startsWord(normalize(word), normalize(typed));
+  }
+
+  /** Whether a sentence has all words of a name of several words, apart from "a". */
+  static boolean spellsOut(String typed, String name) {
+    List<String> words =
+        Stream.of(normalize(name).split(" ")).filter(word -> word.length() > 1).toList();
+    return words.size() > 1 && words.stream().allMatch(word -> mentions(typed, word));
   }
 
   /** Users do not type the ellipsis of "Custom…". */

@@ -41,7 +41,12 @@ public final class Ranking {
             .distinct()
             .toList();
     if (found.isEmpty()) {
-      found = byWord(all, word -> FuzzyMatcher.mentions(typed, word));
+      found =
+          Stream.concat(
+                  commands.stream().filter(entry -> FuzzyMatcher.spellsOut(typed, entry.name())),
+                  byWord(all, word -> FuzzyMatcher.mentions(typed, word)).stream())
+              .distinct()
+              .toList();
     }
     return found.isEmpty() ? byLetters(typed, commands) : found;
   }

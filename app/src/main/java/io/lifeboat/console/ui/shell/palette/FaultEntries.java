@@ -42,11 +42,13 @@ public final class FaultEntries {
       ActionItem item = actions.item("revert", new RevertFault(fault.id()));
       all.add(
           new PaletteEntry(
-              i18n.text(NemesisMsg.CMD_REVERT, fault.id(), i18n.text(FaultNames.of(fault, state))),
-              i18n.text(item.statusText()),
-              "",
-              item.isPossible(),
-              () -> actions.submit(item.command())));
+                  i18n.text(
+                      NemesisMsg.CMD_REVERT, fault.id(), i18n.text(FaultNames.of(fault, state))),
+                  i18n.text(item.statusText()),
+                  "",
+                  item.isPossible(),
+                  () -> actions.submit(item.command()))
+              .withWords(PaletteEntries.wordsFor(item.command())));
     }
     for (Preset preset : Preset.values()) {
       all.add(faultFormEntry(i18n.text(preset.message()), preset.form(state)));

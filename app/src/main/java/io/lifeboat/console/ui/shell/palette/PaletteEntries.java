@@ -1,15 +1,20 @@
 package io.lifeboat.console.ui.shell.palette;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.HealingMsg;
+import io.lifeboat.console.application.text.SubjectMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.glossary.Glossary;
 import io.lifeboat.console.ui.kit.action.ActionGroup;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
@@ -95,11 +100,12 @@ public final class PaletteEntries {
       ActionItem heal = actions.healAll();
       all.add(
           new PaletteEntry(
-              i18n.text(heal.name()),
-              i18n.text(heal.statusText()),
-              ShellCommand.HEAL_ALL.keys(),
-              heal.isPossible(),
-              () -> commandRunner.accept(ShellCommand.HEAL_ALL)));
+                  i18n.text(heal.name()),
+                  i18n.text(heal.statusText()),
+                  ShellCommand.HEAL_ALL.keys(),
+                  heal.isPossible(),
+                  () -> commandRunner.accept(ShellCommand.HEAL_ALL))
+              .withWords(wordsFor(heal.command())));
       if (healing.canLock()) {
         ActionItem lock = actions.item("lock", new HealAll(""));
         all.add(
@@ -174,10 +180,24 @@ public final class PaletteEntries {
 
   private PaletteEntry entry(ActionItem item, String keys) {
     return new PaletteEntry(
-        i18n.text(item.name()),
-        i18n.text(item.statusText()),
-        keys,
-        item.isPossible(),
-        () -> actions.submit(item.command()));
+            i18n.text(item.name()),
+            i18n.text(item.statusText()),
+            keys,
+            item.isPossible(),
+            () -> actions.submit(item.command()))
+        .withWords(wordsFor(item.command()));
+  }
+
+  /** What users call a command, apart from its name. */
+  static List<String> wordsFor(Command command) {
+    return switch (command) {
+      case OperatorCommand.StartNode _ -> Glossary.inAllLanguages(SubjectMsg.COMMAND_START);
+      case OperatorCommand.RebuildNode _ -> Glossary.inAllLanguages(SubjectMsg.COMMAND_REBUILD);
+      case NemesisCommand.RevertFault _, HealAll _ ->
+          Glossary.inAllLanguages(SubjectMsg.COMMAND_REVERT);
+      case NemesisCommand.CauseHazard _ when CommandKind.of(command) == CommandKind.FILL_DISK ->
+          Glossary.inAllLanguages(SubjectMsg.COMMAND_FILL_DISK);
+      default -> List.of();
+    };
   }
 }
