@@ -257,6 +257,10 @@ class DrillViewsTest extends GuiTest {
     assertThat(onFx(() -> openKinds().isPresent())).isFalse();
     assertThat(typedKind()).isEmpty();
 
+    type("kill");
+    assertThat(listedKinds()).contains(MalfunctionKind.NODE_KILLED);
+    press(KeyCode.ESCAPE);
+
     type("node-killed");
     assertThat(listedKinds()).containsExactly(MalfunctionKind.NODE_KILLED);
     press(KeyCode.ESCAPE);

@@ -246,8 +246,7 @@ final class KindChooser extends StackPane {
    * link-cut.
    */
   private static boolean matches(String typed, MalfunctionKind kind) {
-    return (typed.contains("-")
-            && FuzzyMatcher.hasWords(typed.replace('-', ' '), kind.word().replace('-', ' ')))
+    return FuzzyMatcher.hasWords(typed.replace('-', ' '), kind.word().replace('-', ' '))
         || Stream.of(Language.values())
             .map(Messages::of)
             .map(messages -> messages.get(kind.label()) + " " + messages.get(kind.searchWords()))
