@@ -37,6 +37,17 @@ public final class SocketFile implements AutoCloseable {
         open(file, address -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address));
   }
 
+  /** False before Windows 10 version 1803, and under Wine. */
+  public static boolean isSupported() {
+    try {
+      SocketChannel.open(StandardProtocolFamily.UNIX).close();
+      return true;
+    } catch (UnsupportedOperationException | IOException e) {
+      log.debug("No socket can be opened", e);
+      return false;
+    }
+  }
+
   private interface Opener<T> {
     T open(UnixDomainSocketAddress address) throws IOException;
   }
@@ -46,6 +57,9 @@ public final class SocketFile implements AutoCloseable {
    * ordinary user create a link, so its limit of 107 bytes stays.
    */
   private static <T> T open(Path file, Opener<T> opener) throws IOException {
+    if (!isSupported()) {
+      throw new IOException("this system has no Unix domain sockets");
+    }
     Path temporary = Path.of("/tmp");
     if (file.toString().getBytes(StandardCharsets.UTF_8).length <= MAX_ADDRESS_BYTES
         || File.separatorChar != '/'

@@ -2,12 +2,14 @@ package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.console.application.engine.ShellEnvironment;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.files.SocketFile;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.terminal.TerminalClient;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ShellMsg;
+import io.lifeboat.console.application.text.TerminalMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.file.Drill;
@@ -55,6 +57,9 @@ final class ShellDrill {
   }
 
   int run() throws UserErrorException {
+    if (!SocketFile.isSupported()) {
+      throw new UserErrorException(TerminalMsg.NO_SOCKETS);
+    }
     Logging.leaveTerminal();
     Drill drill = choice.drill();
     if (!drill.isOnCall()) {

@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.live;
 
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.console.application.files.SocketFile;
 import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.terminal.TerminalClient;
 import io.lifeboat.console.application.terminal.TerminalReply;
@@ -56,7 +57,12 @@ public final class LiveCommands {
       throws UserErrorException {
     return ReplyPrinter.print(
         ask(context.messages(), null, kind, words)
-            .orElseThrow(() -> new UserErrorException(TerminalMsg.NO_CONSOLE)),
+            .orElseThrow(
+                () ->
+                    new UserErrorException(
+                        SocketFile.isSupported()
+                            ? TerminalMsg.NO_CONSOLE
+                            : TerminalMsg.NO_SOCKETS)),
         context.terminal(),
         ReplyPrinter.writesToScreen());
   }
