@@ -894,7 +894,8 @@
             </dependencies>
             <configuration>
               <targetClasses>${mutation.classes}</targetClasses>
-              <targetTests>io.lifeboat.cluster.quorum.*,io.lifeboat.cluster.checker.*,io.lifeboat.console.application.training.drill.*,io.lifeboat.console.application.training.oncall.*</targetTests>
+              <!-- With the tests that replay whole recordings, the scoring takes hours. -->
+              <targetTests>io.lifeboat.cluster.quorum.*,io.lifeboat.cluster.checker.*,io.lifeboat.*.drill.score.*,io.lifeboat.*.FairScoreTest,io.lifeboat.*.oncall.OnCallTest</targetTests>
               <excludedGroups>integration,slow,bench,architecture</excludedGroups>
               <parseSurefireConfig>false</parseSurefireConfig>
               <parseSurefireArgLine>false</parseSurefireArgLine>
