@@ -170,7 +170,7 @@ class FairScoreTest {
 
     assertThat(lastVerdict(run.diagnosis(NODE_KILLED, 3)))
         .endsWith("But n3’s process is running. Select n3 and open Node.");
-    assertThat(lastVerdict(run.diagnosis(NODE_FROZEN, 1))).contains("Close", "n1 has no process");
+    assertThat(lastVerdict(run.diagnosis(NODE_FROZEN, 1))).contains("Almost", "n1 has no process");
     assertThat(lastVerdict(run.diagnosis(LINK_SLOW, 2, 3)))
         .contains("Links would show", "n2 and n3");
   }
