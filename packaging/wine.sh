@@ -3,8 +3,9 @@
 #
 #   sh packaging/wine.sh WINDOWS-JDK ARCHIVE [ARGUMENTS...]
 #
-# Without arguments: every shipped scenario on both algorithms, some with processes, lifeboat.cmd of the sources,
-# and the window if DISPLAY is set. With arguments: only that command. See docs/packaging.md.
+# Without arguments: "new" into a file, the terminal commands, a drill in the PowerShell on WINEPATH, every shipped
+# scenario on both algorithms, some with processes, lifeboat.cmd of the sources, and the window if DISPLAY is set.
+# With arguments: only that command. See docs/packaging.md.
 set -eu
 
 root=$(CDPATH='' cd "$(dirname "$0")/.." && pwd -P)
@@ -70,7 +71,7 @@ trap 'wineserver -k 2>/dev/null; chmod -R u+w "$folder"; rm -rf "$work"' EXIT
 # Through the PATH, because Wine's "call" turns every exit code above 0 into 1. From another folder than the
 # checkout, whose lifeboat.cmd would come first.
 lifeboat() { # ARGUMENTS...: the lifeboat.cmd in "folder"
-  (cd "$work" && WINEPATH=$(windows "$folder") wine cmd /c lifeboat.cmd "$@" </dev/null)
+  (cd "$work" && WINEPATH="$(windows "$folder");${WINEPATH:-}" wine cmd /c lifeboat.cmd "$@" <"${input:-/dev/null}")
 }
 
 if [ $# -gt 0 ]; then
@@ -95,6 +96,33 @@ try() { # ARGUMENTS...: the command must hold, or be refused with its reason, an
     failures=$((failures + 1))
   fi
 }
+
+lifeboat new drill --lang zh >"$work/redirected.json" 2>/dev/null || true
+try new drill --out saved.json
+try check redirected.json saved.json
+
+lifeboat serve --nodes 3 >"$work/serve.log" 2>&1 &
+server=$!
+for _ in $(seq 10); do
+  ! lifeboat put price 100 >/dev/null 2>&1 || break
+  sleep 3
+done
+kill -0 "$server" 2>/dev/null || { cat "$work/serve.log"; failures=$((failures + 1)); }
+try status
+try get price
+try "do" kill leader
+wine taskkill /f /im java.exe >/dev/null 2>&1 || true
+
+cat >"$work/drill.ps1" <<'COMMANDS'
+do { Start-Sleep 2; $status = lifeboat status --json | ConvertFrom-Json } until ($status.nodes.status -contains 'killed')
+$dead = ($status.nodes | Where-Object status -eq 'killed').node
+lifeboat task ack
+lifeboat task answer node-killed $dead
+lifeboat do start $dead
+COMMANDS
+input=$work/drill.ps1
+try drill the-leader-dies --shell
+input=
 
 scenarios=$root/assets/src/main/resources/io/lifeboat/assets/scenarios
 # Beside the shipped load, the Java of a killed node does not start again within the run on two cores.
