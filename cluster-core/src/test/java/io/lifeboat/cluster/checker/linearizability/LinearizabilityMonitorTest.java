@@ -62,8 +62,8 @@ class LinearizabilityMonitorTest {
     List<ClientOperation> history =
         new ArrayList<>(List.of(lostWrite("a", "x", 0), lostWrite("b", "x", 1)));
     for (int round = 1; round <= 3; round++) {
-      history.add(write("c", "v" + round, 100 * round, 100 * round + 1));
-      history.add(read("c", "x", 100 * round + 50, 100 * round + 51));
+      history.add(write("c", "v" + round, 100L * round, 100L * round + 1));
+      history.add(read("c", "x", 100L * round + 50, 100L * round + 51));
       assertThat(follow(history, 7).verdict())
           .isEqualTo(round <= 2 ? Verdict.HOLDS : Verdict.BROKEN);
     }
