@@ -91,7 +91,8 @@ final class ConsolePanels {
             centre,
             side.pane(),
             dock.tabs(),
-            pages.stream().filter(Page::hasSideAndDock).map(Page::id).collect(Collectors.toSet()));
+            pages.stream().filter(Page::hasSideAndDock).map(Page::id).collect(Collectors.toSet()),
+            context.appearance().textScaleProperty());
   }
 
   private void register(Page page) {

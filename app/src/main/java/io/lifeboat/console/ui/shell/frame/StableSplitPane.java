@@ -49,6 +49,10 @@ final class StableSplitPane extends SplitPane {
 
   void setUserPosition(double position) {
     chosen = position;
+    placeAgain();
+  }
+
+  void placeAgain() {
     placedForLength = 0;
     requestLayout();
   }

@@ -4,6 +4,7 @@ import io.lifeboat.console.ui.kit.control.Deck;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import java.util.HashSet;
 import java.util.Set;
+import javafx.beans.value.ObservableDoubleValue;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
@@ -34,7 +35,12 @@ public final class WorkspaceLayout {
    *
    * @param madeForPanels the ids of the pages that start with the side and the dock
    */
-  public WorkspaceLayout(Deck pages, Region side, Region dock, Set<String> madeForPanels) {
+  public WorkspaceLayout(
+      Deck pages,
+      Region side,
+      Region dock,
+      Set<String> madeForPanels,
+      ObservableDoubleValue textScale) {
     this.madeForPanels = Set.copyOf(madeForPanels);
     pagesWithSide = new HashSet<>(madeForPanels);
     pagesWithDock = new HashSet<>(madeForPanels);
@@ -46,7 +52,9 @@ public final class WorkspaceLayout {
     crowded.setFitToWidth(true);
     crowded.setFitToHeight(true);
     withDock =
-        new StableSplitPane(Orientation.VERTICAL, pagePlace, dock, WorkspaceLayout::pageHeight);
+        new StableSplitPane(
+            Orientation.VERTICAL, pagePlace, dock, height -> pageHeight(height, textScale.get()));
+    textScale.subscribe(withDock::placeAgain);
     withSide =
         new StableSplitPane(Orientation.HORIZONTAL, withDock, side, WorkspaceLayout::pageWidth);
     // In a low window the panels give way, or the footer would be pushed out.
@@ -60,9 +68,10 @@ public final class WorkspaceLayout {
     return Math.max(0.5, 1 - Math.clamp(width * 0.28, 336, 460) / width);
   }
 
-  private static double pageHeight(double height) {
+  private static double pageHeight(double height, double textScale) {
     // In a low window, the timeline gets what the ring can spare, until five lanes are readable.
-    double dock = Math.max(Math.clamp(height - 360, 170, 215), Math.min(height * 0.3, 330));
+    double dock =
+        Math.max(Math.clamp(height - 360 * textScale, 170, 215), Math.min(height * 0.3, 330));
     return Math.max(0.5, 1 - dock / height);
   }
 
