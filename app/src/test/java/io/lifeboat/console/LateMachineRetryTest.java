@@ -40,11 +40,15 @@ class LateMachineRetryTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void timed(int unused) {
-      untimed();
+      failIfPlanted();
     }
 
     @Test
     void untimed() {
+      failIfPlanted();
+    }
+
+    private static void failIfPlanted() {
       assertThat(failuresLeft--).as("planted").isNotPositive();
     }
   }

@@ -54,6 +54,7 @@ enum Symbol {
   FOLLOWER(FactsMsg.ROLE_FOLLOWER),
   NON_VOTER(TimelineMsg.BAND_NON_VOTER);
 
+  @SuppressWarnings("ImmutableEnumChecker") // every key is a constant of an enum
   private final MessageKey word;
 
   Symbol(MessageKey word) {

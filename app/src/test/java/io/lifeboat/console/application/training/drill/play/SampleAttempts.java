@@ -18,6 +18,8 @@ public final class SampleAttempts {
   }
 
   /**
+   * An attempt with a score.
+   *
    * @param points out of 70
    */
   public static Attempt of(
