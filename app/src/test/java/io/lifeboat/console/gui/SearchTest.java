@@ -2,6 +2,7 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.Demo;
@@ -126,6 +127,17 @@ class SearchTest extends GuiTest {
     for (Term term : Term.values()) {
       assertThat(search(glossary.name(term))).contains(glossary.name(term));
     }
+  }
+
+  @Test
+  void usualWordsOfCommandPutPossibleOneFirst() throws Exception {
+    openSearch(true);
+    press(KeyCode.ESCAPE);
+    cluster.submit(new NemesisCommand.KillNode(NodeId.of(4), 0));
+    await("the kill", () -> describe("n4").contains("Killed"));
+    press(KeyCode.SHORTCUT, KeyCode.K);
+
+    assertThat(search("bring node back")).first().isEqualTo("Start n4");
   }
 
   @Test

@@ -79,7 +79,11 @@ record EventGroup(List<ClusterEvent> events) {
     // Unless a command injects a fault, the damage that is found after it is older.
     boolean isOperatorsWork =
         events.getFirst().title().key() == FactsMsg.COMMAND_REQUESTED
-            && events.stream().noneMatch(event -> event.category() == Category.FAULT);
+            && events.stream()
+                .noneMatch(
+                    event ->
+                        event.category() == Category.FAULT
+                            && event.severity() == Severity.ABNORMAL);
     ClusterEvent cause =
         events.stream()
             .filter(event -> !isOperatorsWork || !FINDINGS.contains(event.category()))
@@ -87,8 +91,14 @@ record EventGroup(List<ClusterEvent> events) {
                 event -> event.severity() == Severity.ABNORMAL && CAUSES.contains(event.category()))
             .findFirst()
             .orElse(events.getFirst());
+    // A second finding says the same again, and would not fit the line.
+    boolean isFinding = FINDINGS.contains(cause.category());
     return Stream.concat(
-            Stream.of(cause), events.reversed().stream().filter(EventGroup::isResult).limit(1))
+            Stream.of(cause),
+            events.reversed().stream()
+                .filter(EventGroup::isResult)
+                .filter(result -> !isFinding || result.severity() != Severity.ABNORMAL)
+                .limit(1))
         .distinct()
         .toList();
   }

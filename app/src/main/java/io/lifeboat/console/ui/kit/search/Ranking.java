@@ -81,7 +81,10 @@ public final class Ranking {
   }
 
   private static List<PaletteEntry> byWord(List<PaletteEntry> all, Predicate<String> matches) {
-    return all.stream().filter(entry -> entry.words().stream().anyMatch(matches)).toList();
+    return all.stream()
+        .filter(entry -> entry.words().stream().anyMatch(matches))
+        .sorted(Comparator.comparing(entry -> !entry.possible()))
+        .toList();
   }
 
   private static List<PaletteEntry> byLetters(String typed, List<PaletteEntry> commands) {

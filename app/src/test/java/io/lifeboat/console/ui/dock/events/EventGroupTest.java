@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.DamageRun;
@@ -41,6 +43,7 @@ class EventGroupTest {
     Facts facts =
         failover()
             .requested("c2", new OperatorCommand.StartNode(NodeId.of(1)))
+            .fault("f1", FaultKind.KILL, 1, FaultPhase.COMPLETED, null)
             .add(DamageRun.differ(30, List.of(NodeId.of(3))));
 
     assertThat(EventGroup.of(facts.state().events()).getLast().summary().getFirst().title().key())
