@@ -4,6 +4,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
+import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
@@ -91,14 +92,8 @@ record EventGroup(List<ClusterEvent> events) {
                 event -> event.severity() == Severity.ABNORMAL && CAUSES.contains(event.category()))
             .findFirst()
             .orElse(events.getFirst());
-    // A second finding says the same again, and would not fit the line.
-    boolean isFinding = FINDINGS.contains(cause.category());
     return Stream.concat(
-            Stream.of(cause),
-            events.reversed().stream()
-                .filter(EventGroup::isResult)
-                .filter(result -> !isFinding || result.severity() != Severity.ABNORMAL)
-                .limit(1))
+            Stream.of(cause), events.reversed().stream().filter(EventGroup::isResult).limit(1))
         .distinct()
         .toList();
   }
@@ -122,6 +117,9 @@ record EventGroup(List<ClusterEvent> events) {
         || key == FactsMsg.LEADER_ELECTED_WITH
         || key == FactsMsg.READ_RETURNED
         || key == FactsMsg.READ_WITH_WARNING
-        || (event.category() == Category.DETECTION && event.severity() != Severity.NORMAL);
+        || (event.category() == Category.DETECTION
+            && event.severity() != Severity.NORMAL
+            // This only details an earlier finding, and would not fit the line.
+            && key != DetectionMsg.KEYS_DIFFER);
   }
 }
