@@ -92,8 +92,14 @@ record EventGroup(List<ClusterEvent> events) {
                 event -> event.severity() == Severity.ABNORMAL && CAUSES.contains(event.category()))
             .findFirst()
             .orElse(events.getFirst());
+    // Damage that is found again is no result, and would not fit the line.
+    boolean skipsDamage = isOperatorsWork || FINDINGS.contains(cause.category());
     return Stream.concat(
-            Stream.of(cause), events.reversed().stream().filter(EventGroup::isResult).limit(1))
+            Stream.of(cause),
+            events.reversed().stream()
+                .filter(EventGroup::isResult)
+                .filter(result -> !skipsDamage || result.severity() != Severity.ABNORMAL)
+                .limit(1))
         .distinct()
         .toList();
   }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.dock.timeline;
 
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,6 +36,11 @@ record FaultRows(Map<String, Integer> rowOf, int count) {
       rows.put(fault.id(), row);
     }
     return new FaultRows(rows, ends.size());
+  }
+
+  /** Damage is done at once. It stays in the first row, and its node's lane shows its effect. */
+  static boolean needsRow(FaultSpan fault) {
+    return fault.kind() != FaultKind.STATE && fault.kind() != FaultKind.FILES;
   }
 
   /** All faults in one row, for a timeline that is too low to stack them. */

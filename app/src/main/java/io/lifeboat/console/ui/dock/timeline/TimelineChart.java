@@ -45,7 +45,7 @@ public final class TimelineChart extends Region {
 
   // In sizes of the text.
   private static final double LOWEST_ROW = 1.05;
-  private static final double LOWEST_STACKED_ROW = 1.3;
+  private static final double LOWEST_STACKED_ROW = 1.1;
   private static final double HIGHEST_ROW = 3.2;
   private static final double GUTTER = 4.8;
 
@@ -227,7 +227,10 @@ public final class TimelineChart extends Region {
     return FaultRows.of(
         state
             .timeline()
-            .faultsWithin((long) window.fromMicros(), (long) Math.ceil(window.toMicros())));
+            .faultsWithin((long) window.fromMicros(), (long) Math.ceil(window.toMicros()))
+            .stream()
+            .filter(FaultRows::needsRow)
+            .toList());
   }
 
   /** Scrolls to an event that was opened elsewhere. */

@@ -46,8 +46,9 @@ class EventGroupTest {
             .fault("f1", FaultKind.KILL, 1, FaultPhase.COMPLETED, null)
             .add(DamageRun.differ(30, List.of(NodeId.of(3))));
 
-    assertThat(EventGroup.of(facts.state().events()).getLast().summary().getFirst().title().key())
-        .isEqualTo(FactsMsg.COMMAND_REQUESTED);
+    assertThat(EventGroup.of(facts.state().events()).getLast().summary())
+        .extracting(event -> event.title().key())
+        .containsExactly(FactsMsg.COMMAND_REQUESTED);
   }
 
   @Test
