@@ -114,7 +114,7 @@ record EventGroup(List<ClusterEvent> events) {
 
   /** A summary leaves checksums and ids, which stand in parentheses, to the events themselves. */
   static String withoutAsides(String title) {
-    return title.replaceAll("(“[^”]*”)| \\([^()]*\\)|（[^（）]*）", "$1");
+    return title.replaceAll("(“[^”]*”)| ?[(（](CRC32C[^)）]*|f\\d+)[)）]", "$1");
   }
 
   private static boolean isResult(ClusterEvent event) {

@@ -52,9 +52,9 @@ class EventGroupTest {
   }
 
   @Test
-  void summaryDropsAsidesButNoPartOfQuotedKey() {
-    assertThat(EventGroup.withoutAsides("“a (1)” has changed (CRC32C 01d3), in n2（f2）."))
-        .isEqualTo("“a (1)” has changed, in n2.");
+  void summaryDropsAsidesButNoPartOfKey() {
+    assertThat(EventGroup.withoutAsides("“a (f1)” or b (eu) has changed (CRC32C 01d3), in n2（f2）."))
+        .isEqualTo("“a (f1)” or b (eu) has changed, in n2.");
   }
 
   @Test
