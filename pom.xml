@@ -24,7 +24,7 @@
 
   <properties>
     <!-- The one place of the version. -->
-    <revision>1.1.0</revision>
+    <revision>1.2.0</revision>
 
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
