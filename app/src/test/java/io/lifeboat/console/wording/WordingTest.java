@@ -27,6 +27,7 @@ class WordingTest {
   static {
     ENGLISH.put("occurrences?", "event");
     ENGLISH.put("initial conditions?", "checkpoint");
+    ENGLISH.put("status band", "status bar");
     CHINESE.put("安全闸", "故障注入已锁定 / 已解锁");
     CHINESE.put("法定人数", "法定多数");
     CHINESE.put("故障切换", "故障转移");
@@ -41,6 +42,7 @@ class WordingTest {
     CHINESE.put("报警", "告警");
     CHINESE.put("死亡", "宕机");
     CHINESE.put("操作员", "运维人员");
+    CHINESE.put("状态带", "状态栏");
   }
 
   @Test
