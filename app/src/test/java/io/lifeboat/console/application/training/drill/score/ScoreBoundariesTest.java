@@ -10,6 +10,8 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Latencies;
+import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.console.application.state.MalfunctionKind;
@@ -22,6 +24,7 @@ import io.lifeboat.console.application.training.drill.score.Checklist.State;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
 import io.lifeboat.console.application.training.drill.score.TraineeAction.Rating;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +121,54 @@ class ScoreBoundariesTest {
     assertThat(state(withoutQuorum, Checklist.Kind.SERVICE)).isEqualTo(State.OPEN);
     assertThat(state(stalled, Checklist.Kind.SERVICE)).isEqualTo(State.MET);
     assertThat(state(stalled.calm(10), Checklist.Kind.SERVICE)).isEqualTo(State.OPEN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, MET", "300, FAILED"})
+  void killedLeaderIsAnOutageFromQuarterOfSecond(long ms, State expected) {
+    DrillRun run = DrillRun.begun();
+    String kill = run.give(new NemesisCommand.KillNode(N1, 0), Actor.OPERATOR);
+    run.tell(new Fact.NodeKilled(N1), kill).pause(ms).elects(2, 2);
+
+    assertThat(state(run, Checklist.Kind.SERVICE)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, FAILED", "false, OPEN"})
+  void voterThatNeverRanIsBlamedForLostQuorum(boolean isAdded, State expected) {
+    DrillRun run = DrillRun.begun().trainee(new OperatorCommand.AddNode(NodeId.of(4)));
+    List<Member> voters =
+        IntStream.rangeClosed(1, isAdded ? 4 : 3)
+            .mapToObj(node -> new Member(NodeId.of(node), MemberType.VOTER))
+            .toList();
+    for (NodeId node : List.of(N1, N2, N3)) {
+      run.tell(new Fact.ConfigurationChanged(node, 40, 1, voters));
+    }
+    run.tell(new Fact.NodeKilled(NodeId.of(4))).tell(new Fact.NodeKilled(N3));
+    if (!isAdded) {
+      run.tell(new Fact.NodeKilled(N2));
+    }
+
+    assertThat(state(run.outage(4), Checklist.Kind.SERVICE)).isEqualTo(expected);
+  }
+
+  @Test
+  void deadlineIsTheDrillsLimitPlusSleep() {
+    DrillRun run = DrillRun.begun();
+    long limit = run.course().time().begunMicros() + run.course().drill().limits().timeMs() * 1_000;
+    assertThat(run.course().time().deadlineMicros()).isEqualTo(limit);
+
+    assertThat(run.tell(new Fact.MachinePaused(5_000)).course().time().deadlineMicros())
+        .isEqualTo(limit + 5_000_000);
+  }
+
+  @Test
+  void instructorsFaultCanBeDiagnosed() {
+    DrillRun run = DrillRun.begun();
+    run.give(new NemesisCommand.KillNode(N3, 0), Actor.INSTRUCTOR);
+    run.tell(new Fact.NodeKilled(N3)).diagnosis(MalfunctionKind.NODE_KILLED, 3);
+
+    assertThat(run.course().response().diagnoses()).singleElement().matches(each -> !each.isMiss());
   }
 
   @Test
