@@ -5,6 +5,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.LogbookCommand.BeginMalfunction;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -214,6 +215,29 @@ class ScoreBoundariesTest {
           .as("%s", other)
           .isEqualTo(Rating.UNNECESSARY);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DISK_SLOW, 3, false", "DISK_SLOW, 2, true", "LINK_SLOW, 3, true"})
+  void onlyNodeWithFaultyDiskMayStopWhileAnotherIsOut(
+      MalfunctionKind kind, int faulty, boolean fails) {
+    DrillRun run =
+        DrillRun.begun()
+            .leaderDies()
+            .script(new BeginMalfunction(kind.word(), List.of(NodeId.of(faulty))))
+            .trainee(new OperatorCommand.StopNode(N3));
+
+    assertThat(state(run, Checklist.Kind.MARGIN) == State.FAILED).isEqualTo(fails);
+  }
+
+  @Test
+  void undoingOwnMistakeIsNotChargedAgain() {
+    DrillRun run =
+        DrillRun.withoutChecklist("compact").trainee(new OperatorCommand.StopNode(N3)).starts(3);
+
+    assertThat(run.course().response().actions())
+        .extracting(TraineeAction::worth)
+        .containsExactly(Rating.UNNECESSARY, Rating.NEEDED);
   }
 
   private static Rating ratingOf(Command command, DrillRun run) {

@@ -88,6 +88,18 @@ class TerminalWorkTest {
     assertThat(run.course().data().values().isRolledBackNeedlessly()).isEqualTo(isNeedless);
   }
 
+  @ParameterizedTest
+  @CsvSource({"store-growth, true", "node-killed, false"})
+  void fullStoreEndsTheTaskOnlyIfGrowthWasToBeStopped(String malfunction, boolean isMissed) {
+    DrillRun run =
+        begun("etcd-growth")
+            .script(new BeginMalfunction(malfunction, List.of()))
+            .tell(new Fact.SpaceAlarm(true, 18_000_000));
+
+    assertThat(run.course().tasks().stream().anyMatch(task -> task.stage() == Stage.MISSED))
+        .isEqualTo(isMissed);
+  }
+
   @Test
   void valueThatIsOnlyReadCanBeCorrected() {
     DrillRun run = begun("etcd-snapshot");
