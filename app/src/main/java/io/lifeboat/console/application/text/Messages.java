@@ -28,6 +28,10 @@ import org.slf4j.LoggerFactory;
 public final class Messages {
   private static final Logger log = LoggerFactory.getLogger(Messages.class);
   private static final Pattern HAN_SPACE_HAN = Pattern.compile("(?<=\\p{IsHan}) (?=\\p{IsHan})");
+
+  /** A noncharacter, which Unicode reserves for such internal use. */
+  private static final char PROTECTED_SPACE = '\uFDD0';
+
   private static final long MS_PER_SECOND = 1_000;
   private static final String PACKAGE = "io.lifeboat.assets.messages.";
 
@@ -90,7 +94,8 @@ public final class Messages {
         format = new MessageFormat(KeyNames.ofThisSystem().adapt(pattern(key)), locale());
         formats.put(key, format);
       }
-      Object[] inThisLanguage = arguments.stream().map(this::formatArgument).toArray();
+      Object[] inThisLanguage =
+          arguments.stream().map(this::formatArgument).map(this::protectSpaces).toArray();
       // Formats are not thread-safe.
       synchronized (format) {
         return typeset(format.format(inThisLanguage));
@@ -102,7 +107,16 @@ public final class Messages {
 
   /** In Chinese, a space separates Chinese from Latin text, but not two Chinese texts. */
   private String typeset(String said) {
-    return language == Language.CHINESE ? HAN_SPACE_HAN.matcher(said).replaceAll("") : said;
+    return language == Language.CHINESE
+        ? HAN_SPACE_HAN.matcher(said).replaceAll("").replace(PROTECTED_SPACE, ' ')
+        : said;
+  }
+
+  /** An argument may be a user's key or file name, which {@link #typeset} must not change. */
+  private Object protectSpaces(Object argument) {
+    return language == Language.CHINESE && !(argument instanceof Number)
+        ? argument.toString().replace(' ', PROTECTED_SPACE)
+        : argument;
   }
 
   private String pattern(MessageKey key) {

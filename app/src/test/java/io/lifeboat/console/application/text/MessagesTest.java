@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,17 @@ class MessagesTest {
         .isEqualTo("Fault f1 is injected: partition of n1, n2 and the client.");
     assertThat(Messages.strict(Language.CHINESE).format(text))
         .isEqualTo("故障 f1 已注入：涉及 n1、n2、客户端的分区。");
+  }
+
+  @Test
+  void keepsSpacesInChineseNamesOfUsers() {
+    Messages chinese = Messages.strict(Language.CHINESE);
+
+    for (Object name : List.of("演练 文件", Path.of("演练 文件"), List.of("a", "演练 文件"))) {
+      Text saved = Text.of(CheckMsg.WRITTEN, name);
+      assertThat(chinese.format(saved)).contains("演练 文件");
+      assertThat(chinese.get(CheckMsg.WRITTEN, saved)).contains("演练 文件");
+    }
   }
 
   @Test

@@ -189,8 +189,8 @@ record KeyRows(List<Row> rows, @Nullable Text footer, boolean isFoldable) {
         : Text.of(ReplicasMsg.PLAIN, verbatim(value));
   }
 
-  /** Keeps a user's text on one line, and its spaces out of the reach of Chinese typesetting. */
+  /** Keeps a user's text on one line. */
   static String verbatim(String text) {
-    return text.replaceAll("\\p{Cntrl}", "·").replaceAll("(?<=\\p{IsHan}) ", "\u00a0");
+    return text.replaceAll("\\p{Cntrl}", "·");
   }
 }
