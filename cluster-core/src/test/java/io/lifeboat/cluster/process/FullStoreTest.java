@@ -128,6 +128,8 @@ class FullStoreTest {
     assertThat(items.insist(new ClientRequest.Delete(items.anyKey(), RequestPriority.CRITICAL)))
         .isInstanceOf(ClientAnswer.Served.class);
     assertThat(items.put("room again!")).isInstanceOf(ClientAnswer.Served.class);
+    // The facts of processes are sorted first, so they can arrive after a command's outcome.
+    run.facts.await(Fact.BackupWritten.class, _ -> true);
     String backup = run.facts.all(Fact.BackupWritten.class).getLast().backup().name();
     run.ok(new OperatorCommand.RestoreBackup(backup, true));
   }
