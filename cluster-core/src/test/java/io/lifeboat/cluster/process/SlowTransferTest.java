@@ -58,9 +58,19 @@ class SlowTransferTest {
       run.ok(new OperatorCommand.RebuildNode(follower));
 
       run.ok(new NemesisCommand.HealAll("repaired"));
-      run.eventually(() -> new OperatorCommand.TransferLeadership(follower));
+      makeLeader(run, follower);
       items.assertKeptBy(run);
     }
+  }
+
+  /** Reads then come from its copy. It may have won a regular election already. */
+  private static void makeLeader(Driven run, NodeId node) {
+    Driven.until(
+        node + " leads",
+        () ->
+            run.outcome(new OperatorCommand.TransferLeadership(node))
+                .explanation()
+                .is(Explanation.IS_LEADER));
   }
 
   @Test
