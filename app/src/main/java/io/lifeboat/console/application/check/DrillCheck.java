@@ -96,7 +96,7 @@ final class DrillCheck {
         malfunction.steps().stream()
             .flatMap(step -> step.action().sampleCommand().stream())
             .toList();
-    if (commands.stream().noneMatch(malfunction::isCausedBy)) {
+    if (commands.stream().noneMatch(malfunction::isNamedAfter)) {
       commands.stream()
           .flatMap(command -> MalfunctionKind.of(command, null).stream())
           .findFirst()

@@ -3,10 +3,12 @@ package io.lifeboat.console.cli.check;
 import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.RecordingMsg;
+import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.ReportFile;
 import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserErrorException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -25,6 +27,9 @@ final class OutOption {
     if (name == null || name.equals("-")) {
       text.lines().forEach(terminal.out()::println);
       return;
+    }
+    if (name.endsWith("/") || name.endsWith(File.separator)) {
+      throw new UserErrorException(CliMsg.MISTAKE_IS_DIRECTORY, name);
     }
     try {
       Files.write(PathArgument.of(name), text.lines().toList(), StandardOpenOption.CREATE_NEW);

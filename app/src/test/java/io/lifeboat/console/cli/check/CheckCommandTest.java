@@ -12,9 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 class CheckCommandTest {
@@ -75,6 +78,34 @@ class CheckCommandTest {
     }
     assertThat(CommandRun.of("new", "drill", "--out", empty.resolve("no/a").toString()).output())
         .contains("could not be written");
+    assertThat(CommandRun.of("new", "drill", "--out", empty + "/drills/").code()).isEqualTo(2);
+    assertThat(empty.resolve("drills")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "freeze, node-killed, node-frozen",
+    "isolate, node-killed, node-isolated",
+    "kill, node-frozen, node-killed",
+    "kill, disk-slow, node-killed",
+    "freeze, node-frozen,",
+    "kill, leader-killed,"
+  })
+  void warnsIfRightDiagnosisIsNotWhatStepsCause(String step, String kind, @Nullable String caused)
+      throws IOException {
+    String drill =
+        template("drill")
+            .replace("\"do\": \"kill\"", "\"do\": \"" + step + "\"")
+            .replace("\"kind\": \"node-killed\"", "\"kind\": \"" + kind + "\"");
+
+    CommandRun run = CommandRun.of("check", write("d.json", drill));
+
+    assertThat(run.code()).as(run.output()).isZero();
+    if (caused == null) {
+      assertThat(run.output()).doesNotContain("warning");
+    } else {
+      assertThat(run.output()).contains("the steps cause \"" + caused + "\"");
+    }
   }
 
   @Test

@@ -25,6 +25,28 @@ public record Malfunction(MalfunctionKind kind, List<Step> steps, long repairedA
         .orElse(kind == MalfunctionKind.BAD_WRITE);
   }
 
+  /** Whether a trainee who sees what the command does would rightly diagnose this kind. */
+  public boolean isNamedAfter(Command command) {
+    return isCausedBy(command)
+        && MalfunctionKind.of(command, null).map(this::isNameOf).orElse(true);
+  }
+
+  private boolean isNameOf(MalfunctionKind caused) {
+    return switch (kind) {
+      case LEADER_KILLED -> caused.isDeath();
+      // These take several steps of other kinds, or follow from one.
+      case PARTITION,
+          LINK_FLAPPING,
+          NODE_BEHIND,
+          QUOTA_EXCEEDED,
+          STORE_NEARLY_FULL,
+          RETRY_STORM,
+          SLOW_CLIENT ->
+          true;
+      default -> caused == kind;
+    };
+  }
+
   boolean hasCommand(Class<? extends Command> kind) {
     return steps.stream()
         .flatMap(step -> step.action().sampleCommand().stream())
