@@ -25,6 +25,14 @@
           <include>*.svg</include>
         </includes>
       </resource>
+      <!-- "lifeboat help runbook" prints this one. -->
+      <resource>
+        <directory>../docs/operating</directory>
+        <targetPath>io/lifeboat/assets/runbook</targetPath>
+        <includes>
+          <include>etcd-runbook*.md</include>
+        </includes>
+      </resource>
     </resources>
   </build>
 </project>

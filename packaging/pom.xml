@@ -69,7 +69,7 @@
         </configuration>
       </plugin>
 
-      <!-- 1. What goes into the image: the jars, and nothing left of an earlier build. -->
+      <!-- 1. What goes into the image: the jars and the manual, and nothing left of an earlier build. -->
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
@@ -84,6 +84,9 @@
                 <delete dir="${image.input}"/>
                 <delete dir="${image.scratch}"/>
                 <delete dir="${dist.directory}"/>
+                <copy todir="${image.input}/manual">
+                  <fileset dir="${project.basedir}/.." includes="README*.md,CHANGELOG.md,CONTRIBUTING.md,LICENSE,NOTICE,docs/**"/>
+                </copy>
               </target>
             </configuration>
           </execution>
@@ -577,6 +580,7 @@
                       <zipfileset dir="${project.basedir}/portable" prefix="${top}" includes="lifeboat,lifeboat.command" filemode="755"/>
                       <zipfileset dir="${project.basedir}/portable" prefix="${top}" includes="lifeboat.cmd,README.txt"/>
                       <zipfileset dir="${project.basedir}/.." prefix="${top}" includes="LICENSE,NOTICE"/>
+                      <zipfileset dir="${image.input}/manual" prefix="${top}/manual"/>
                       <zipfileset dir="${image.input}/legal" prefix="${top}/legal"/>
                       <zipfileset dir="${dist.directory}" prefix="${top}/legal" includes="*.cdx.json"/>
                       <zipfileset dir="${project.basedir}/../launcher" prefix="${top}/lib"/>

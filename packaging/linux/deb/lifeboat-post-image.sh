@@ -7,6 +7,7 @@ cd "$JpAppImageDir"
 cp -R '@FILES@/usr' .
 mkdir -p usr/bin
 ln -s ../../opt/lifeboat/bin/lifeboat usr/bin/lifeboat
+ln -s ../../../../opt/lifeboat/lib/app/manual usr/share/doc/lifeboat/manual
 
 # Plain files need no scripts, and what no script does needs no undoing.
 rm -f DEBIAN/preinst DEBIAN/postinst DEBIAN/prerm DEBIAN/postrm

@@ -1,5 +1,7 @@
 package io.lifeboat.console.cli;
 
+import io.lifeboat.console.application.files.BuiltInFile;
+import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
@@ -16,6 +18,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(description = "${cli.summary-help}")
 final class HelpCommand extends BaseCommand {
   static final String ALL = "--all";
+  private static final String RUNBOOK = "runbook";
 
   @Parameters(paramLabel = "COMMAND", description = "${cli.parameter-help}")
   private List<String> words = new ArrayList<>();
@@ -33,6 +36,10 @@ final class HelpCommand extends BaseCommand {
       ShortHelp.print(terminal, messages);
       return ExitCode.HOLDS;
     }
+    if (words.equals(List.of(RUNBOOK))) {
+      printRunbook();
+      return ExitCode.HOLDS;
+    }
     CommandLine command = spec.root().commandLine();
     for (String word : words) {
       CommandLine below = command.getSubcommands().get(word);
@@ -43,5 +50,12 @@ final class HelpCommand extends BaseCommand {
     }
     command.usage(TerminalWriter.unfiltered(terminal.out()));
     return ExitCode.HOLDS;
+  }
+
+  /** On call, the trainee has a shell, and perhaps no copy of the manual. */
+  private void printRunbook() {
+    String page =
+        messages.language() == Language.CHINESE ? "etcd-runbook.zh.md" : "etcd-runbook.md";
+    BuiltInFile.text(RUNBOOK, page).lines().forEach(terminal.out()::println);
   }
 }

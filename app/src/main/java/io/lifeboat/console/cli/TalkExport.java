@@ -1,6 +1,7 @@
 package io.lifeboat.console.cli;
 
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.diagnostics.Versions;
 import io.lifeboat.console.application.files.OutputKind;
 import io.lifeboat.console.application.text.ExportMsg;
 import io.lifeboat.console.application.text.Messages;
@@ -18,7 +19,6 @@ import io.lifeboat.console.cli.common.Terminal;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.UserErrorPrinter;
 import io.lifeboat.console.cli.common.WriteProbe;
-import io.lifeboat.console.cli.installation.Versions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

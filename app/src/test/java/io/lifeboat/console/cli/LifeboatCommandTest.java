@@ -377,6 +377,14 @@ class LifeboatCommandTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"en, etcd-runbook.md", "zh, etcd-runbook.zh.md"})
+  void helpPrintsRunbookOfManual(String language, String page) throws IOException {
+    assertThat(execute("--lang", language, "help", "runbook")).isZero();
+    assertThat(out.toString().lines())
+        .isEqualTo(Files.readAllLines(Path.of("../docs/operating", page)));
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"help", "--help"})
   void fullHelpListsEverySubcommandForUsersOnOneLine(String option) {
     assertThat(execute(option, "--all")).isZero();

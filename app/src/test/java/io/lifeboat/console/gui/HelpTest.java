@@ -3,6 +3,7 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.diagnostics.Versions;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.glossary.Glossary;
 import io.lifeboat.console.application.training.glossary.Term;
@@ -52,6 +53,9 @@ class HelpTest extends GuiTest {
 
     await("the first picture", () -> isInSight(find("primer").lookup(".primer-figure")));
     assertThat(onFx(() -> find("primer").lookupAll(".primer-figure"))).hasSize(4);
+    assertThat(onFx(() -> textOf("help-version")))
+        .startsWith("Lifeboat ")
+        .contains(Versions.lifeboat());
     assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
 
     click("primer-to-4");

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /** Reads the files that come with Lifeboat. An error in one is an error of the program. */
@@ -25,6 +26,10 @@ public final class BuiltInFile {
     } catch (BadScenarioException e) {
       throw new IllegalStateException(file, e);
     }
+  }
+
+  public static String text(String folder, String file) {
+    return read(folder, file, (_, in) -> new String(in.readAllBytes(), StandardCharsets.UTF_8));
   }
 
   public static boolean exists(String folder, String file) {

@@ -1,6 +1,7 @@
 package io.lifeboat.console.cli.installation;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.lifeboat.console.application.diagnostics.Versions;
 import io.lifeboat.console.application.settings.UserDirectories;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

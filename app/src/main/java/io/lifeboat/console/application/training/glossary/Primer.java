@@ -1,7 +1,5 @@
 package io.lifeboat.console.application.training.glossary;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.lifeboat.console.application.files.BuiltInFile;
 import io.lifeboat.console.application.text.Language;
 import java.util.ArrayDeque;
@@ -57,7 +55,7 @@ public record Primer(List<Section> sections) {
   }
 
   private static String read(String file) {
-    return BuiltInFile.read("primer", file, (_, in) -> new String(in.readAllBytes(), UTF_8));
+    return BuiltInFile.text("primer", file);
   }
 
   /** The paragraph after a picture is its caption. */

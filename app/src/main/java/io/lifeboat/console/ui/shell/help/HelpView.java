@@ -1,10 +1,12 @@
 package io.lifeboat.console.ui.shell.help;
 
+import io.lifeboat.console.application.diagnostics.Versions;
 import io.lifeboat.console.application.training.glossary.Term;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Deck;
+import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.control.SearchOverlay;
 import io.lifeboat.console.ui.kit.control.TabGroup;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -67,6 +70,8 @@ public final class HelpView extends SearchOverlay {
     tabs.add(Tab.PRIMER.id(), i18n.bind(HelpMsg.PRIMER), primerPlace);
     tabs.add(Tab.GLOSSARY.id(), i18n.bind(HelpMsg.GLOSSARY), glossary);
     tabs.add(Tab.KEYS.id(), i18n.bind(HelpMsg.KEYS), keys);
+    Label version = Labels.of("Lifeboat " + Versions.lifeboat(), "muted");
+    tabs.addTool(Boxes.uncut(Labels.withId(version, "help-version")));
     tabs.addTool(Buttons.close("help-close", i18n, this::close));
     tabs.getStyleClass().add("overlay-box");
     tabs.setMinSize(0, 0);

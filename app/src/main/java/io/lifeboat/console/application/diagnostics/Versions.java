@@ -1,4 +1,4 @@
-package io.lifeboat.console.cli.installation;
+package io.lifeboat.console.application.diagnostics;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,18 +26,18 @@ public final class Versions {
         + (commit.isEmpty() || commit.equals(UNKNOWN) ? "" : " (" + commit + ")");
   }
 
-  static String jdk() {
+  public static String jdk() {
     return System.getProperty("java.runtime.version")
         + " ("
         + System.getProperty("java.vendor")
         + ")";
   }
 
-  static String javaFx() {
+  public static String javaFx() {
     return read("/javafx.properties", "javafx.version");
   }
 
-  static String atomix() {
+  public static String atomix() {
     return read("/META-INF/maven/io.atomix/atomix/pom.properties", "version");
   }
 
