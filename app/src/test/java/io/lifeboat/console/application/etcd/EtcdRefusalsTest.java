@@ -96,7 +96,10 @@ class EtcdRefusalsTest {
 
   private void etcdctl(String... arguments) throws IOException, InterruptedException {
     NodeId leader = awaitState(state -> state.service().leaderReady()).service().leader();
-    ProcessBuilder builder = new ProcessBuilder("etcdctl").redirectErrorStream(true);
+    // The default of 2 s for connecting includes the password's check, which is slow by design.
+    ProcessBuilder builder =
+        new ProcessBuilder("etcdctl", "--dial-timeout=30s", "--command-timeout=30s")
+            .redirectErrorStream(true);
     builder.command().addAll(List.of(arguments));
     builder.environment().put("ETCDCTL_ENDPOINTS", settings(leader).clientUrl());
     Process process = builder.start();
