@@ -58,6 +58,9 @@ class ShellDrillTest {
     if (onTerminal) {
       Programs.assumeInstalled("script");
       builder.command(
+          // Tests that run in the background, or under nohup, inherit ignored signals.
+          "env",
+          "--default-signal",
           "script",
           "-qefc",
           command.stream().map(ShellQuoter::quote).collect(Collectors.joining(" ", "exec ", "")),
