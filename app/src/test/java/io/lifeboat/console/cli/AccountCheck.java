@@ -7,9 +7,11 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.RequestCounts;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,19 +23,32 @@ import java.util.Optional;
 final class AccountCheck {
   private final Map<CommandId, Command> commands = new HashMap<>();
   private final Map<String, Command> faults = new HashMap<>();
+  private final long loadEndMicros;
   private ServiceAccount account = ServiceAccount.EMPTY;
   private int usualRate;
   private int highestRate;
   private long countedUntilMicros;
   private double expected;
 
-  private AccountCheck(long loadStartMicros) {
-    countedUntilMicros = loadStartMicros;
+  private AccountCheck(List<ClientOperation> operations) {
+    LongSummaryStatistics load =
+        operations.stream()
+            .filter(each -> !each.client().startsWith("audit"))
+            .mapToLong(ClientOperation::calledMicros)
+            .summaryStatistics();
+    countedUntilMicros = load.getCount() == 0 ? 0 : load.getMin();
+    // The last audit ends an overload that is still active, and no fact says so.
+    loadEndMicros =
+        operations.stream()
+            .mapToLong(ClientOperation::calledMicros)
+            .filter(called -> called > load.getMax())
+            .min()
+            .orElse(Long.MAX_VALUE);
   }
 
   /** Describes a difference of more than 1 % and one batch. */
   static Optional<String> mismatchIn(List<FactRecord> facts) {
-    AccountCheck check = new AccountCheck(firstOperationMicros(facts));
+    AccountCheck check = new AccountCheck(operationsIn(facts));
     facts.forEach(check::accept);
     RequestCounts counts = check.account.total().counts();
     double allowed = Math.max(check.expected / 100, check.highestRate / 4.0);
@@ -42,20 +57,19 @@ final class AccountCheck {
         : Optional.of(Math.round(check.expected) + " were due, but the account has " + counts);
   }
 
-  private static long firstOperationMicros(List<FactRecord> facts) {
+  private static List<ClientOperation> operationsIn(List<FactRecord> facts) {
     return facts.stream()
         .map(FactRecord::fact)
         .filter(Fact.OperationHistory.class::isInstance)
         .flatMap(fact -> ((Fact.OperationHistory) fact).operations().stream())
-        .mapToLong(operation -> operation.calledMicros())
-        .min()
-        .orElse(0);
+        .toList();
   }
 
   private void accept(FactRecord record) {
     account = account.next(record);
     highestRate = Math.max(highestRate, rate());
-    expected += rate() * Math.max(0, record.atMicros() - countedUntilMicros) / 1e6;
+    long until = Math.min(record.atMicros(), loadEndMicros);
+    expected += rate() * Math.max(0, until - countedUntilMicros) / 1e6;
     countedUntilMicros = Math.max(countedUntilMicros, record.atMicros());
     switch (record.fact()) {
       case Fact.MachinePaused pause ->
