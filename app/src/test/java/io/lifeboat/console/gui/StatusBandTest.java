@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -190,6 +191,61 @@ class StatusBandTest extends GuiTest {
     assertThat(textOf("banner-news")).endsWith(".");
     assertThat(onFx(() -> find("alarm-banner").getAccessibleHelp())).endsWith(all);
     assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+  }
+
+  @Test
+  void titleThatCannotShrinkEnoughLosesWholeSentences() throws Exception {
+    openOnServingCluster();
+    click("quick-kill-leader");
+    await("the election", () -> largeSentence().contains("was elected after"));
+    Region words = (Region) find("banner-title").getParent();
+    onFx(
+        () -> {
+          words.setMaxWidth(300);
+          return null;
+        });
+
+    click("replay-slowly");
+
+    await(
+        "the start of a longer title",
+        () -> {
+          String whole = find("alarm-banner").getAccessibleHelp().lines().findFirst().orElse("");
+          return whole.startsWith(textOf("banner-title") + " ")
+              && textOf("banner-title").endsWith(".")
+              && Clipping.in(stage().getScene()).stream().noneMatch(it -> it.contains("title"));
+        });
+  }
+
+  @Test
+  void headlineWithoutRoomKeepsWhatIsNotHealed() throws Exception {
+    ScriptedCluster scripted = new ScriptedCluster(5, true);
+    open(scripted, 1280, 640);
+    awaitLeader(scripted.changeLeaderThreeTimes());
+    scripted.submit(new NemesisCommand.KillNode(NodeId.of(5), 0));
+    scripted.calm(6);
+    click("heal-all");
+    scripted.calm(10);
+    click("show-alarms");
+    click("acknowledge-all");
+    await("the report", () -> isThere("headline") && textOf("headline").contains("Healed: "));
+    Region label = (Region) find("headline");
+
+    for (double width = label.getWidth();
+        onFx(() -> textOf("headline")).contains("Healed: ");
+        width -= 30) {
+      assertThat(width).isPositive();
+      double narrower = width;
+      onFx(
+          () -> {
+            label.setMaxWidth(narrower);
+            return null;
+          });
+      awaitFrames();
+      assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+    }
+
+    assertThat(onFx(() -> textOf("headline"))).contains("Not healed: ");
   }
 
   @Test

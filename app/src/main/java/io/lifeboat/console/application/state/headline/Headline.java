@@ -91,6 +91,13 @@ public record Headline(
     return clients == null ? situation : Wording.joinSentences(clients, situation);
   }
 
+  /** The sentence, and then what can stand for it where there is no room. */
+  public List<Text> forms() {
+    return gist == null || reason != null
+        ? List.of(sentence())
+        : List.of(sentence(), clients == null ? gist : Wording.joinSentences(clients, gist));
+  }
+
   /** What says more than the title of this alarm. Good news never covers a critical one. */
   public Optional<Text> gistAbove(AlarmLine alarm) {
     AlarmKind kind = alarm.key().kind();

@@ -138,15 +138,22 @@ public final class AlarmBanner extends HBox {
                 ? BannerLines.ofPast(headline, model)
                 : BannerLines.ofReplay(headline, model, fits);
     setTitleLong(!fitsAsTitle(lines.large(), 1));
-    title.setText(i18n.text(lines.large()));
+    String large = i18n.text(lines.large());
+    title.setText(fittingTitle(large));
     Text small = lines.small();
     allNews.set(small == null ? "" : i18n.text(small));
-    whole.setText(title.getText() + "\n" + allNews.get());
+    whole.setText(large + "\n" + allNews.get());
     setAccessibleHelp(whole.getText());
     // Good news, such as an election, does not take the colour of the alarm below it.
     boolean isRed = model.line().priority() == AlarmPriority.CRITICAL && !lines.isNews();
     Labels.setTroubled(this, isRed);
     return isLive && headline.gistAbove(model.line()).isPresent();
+  }
+
+  /** Leaves out the last sentences of a title that is too long even in smaller type. */
+  private String fittingTitle(String large) {
+    String start = Fonts.fittingStart(large, SENTENCE_END, title.getFont(), words.getWidth());
+    return start.isEmpty() ? large : start;
   }
 
   /** As many whole sentences as the second line has room for. The tooltip has all of them. */

@@ -8,6 +8,7 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Fonts;
+import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
@@ -31,6 +32,7 @@ final class HeadlineView extends HBox {
   private final Label sentence = Labels.plain("headline");
   private final Tooltip whole = Tooltips.wrapping(520);
   private final Label when = Labels.plain("muted");
+  private List<String> forms = List.of("");
 
   HeadlineView(I18n i18n) {
     this.i18n = i18n;
@@ -47,29 +49,37 @@ final class HeadlineView extends HBox {
     when.setId("headline-when");
     when.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(sentence, when);
-    sentence.textProperty().addListener((o, was, is) -> fitText());
     sentence.widthProperty().addListener((o, was, is) -> fitText());
     heightProperty().addListener((o, was, is) -> fitText());
   }
 
-  /** Shows a long sentence in a smaller font, because the bar must not grow. */
+  /** Shows a long sentence in a smaller font or a shorter form, because the bar must not grow. */
   private void fitText() {
+    String text = forms.stream().filter(form -> fits(form, 1)).findFirst().orElse(forms.getFirst());
+    sentence.setText(text);
+    sentence.pseudoClassStateChanged(LONG, !fits(text, FULL_SIZE));
+  }
+
+  private boolean fits(String text, double size) {
     if (sentence.getWidth() <= 0) {
-      return;
+      return true;
     }
-    Text measure = new Text(sentence.getText());
+    Text measure = new Text(text);
     measure.setWrappingWidth(sentence.getWidth());
     measure.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER);
-    double room = getHeight() - snappedTopInset() - snappedBottomInset();
     // A style sheet rounds a relative font size to whole pixels.
-    measure.setFont(Fonts.bold(Math.ceil(when.getFont().getSize() * FULL_SIZE)));
-    sentence.pseudoClassStateChanged(LONG, measure.getLayoutBounds().getHeight() > room);
+    measure.setFont(Fonts.bold(Math.ceil(when.getFont().getSize() * size)));
+    double room = getHeight() - snappedTopInset() - snappedBottomInset();
+    return measure.getLayoutBounds().getHeight() <= room;
   }
 
   void show(Headline headline, ConsoleState state) {
-    String text = i18n.text(headline.sentence());
-    sentence.setText(text);
-    whole.setText(text);
+    List<String> next = headline.forms().stream().map(i18n::text).toList();
+    if (!next.equals(forms)) {
+      forms = next;
+      whole.setText(forms.getFirst());
+      fitText();
+    }
     sentence.pseudoClassStateChanged(ABNORMAL, headline.abnormal());
     Long at = headline.atMicros();
     when.setText(
