@@ -65,6 +65,8 @@ class PlanWindowTest extends GuiTest {
     click("what-to-do");
     await("the plan", () -> textOf("plan-terminal").equals("lifeboat do start n4"));
     lookAt("plan");
+    click("what-to-do");
+    await("where the plan is", () -> textOf("message").endsWith("which is open."));
 
     await(
         "the last alarm",

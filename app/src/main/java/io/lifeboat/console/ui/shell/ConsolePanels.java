@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.ui.dock.Dock;
 import io.lifeboat.console.ui.kit.context.ViewContext;
@@ -145,6 +146,9 @@ final class ConsolePanels {
   /** Opens the plan of recovery. A trainee has none, and gets the guidance of this alarm. */
   void openAdvice(@Nullable AlarmKey alarm) {
     if (registry.has(SideTabs.PLAN)) {
+      if (registry.isOnScreen(SideTabs.PLAN)) {
+        context.navigator().showMessage(context.i18n().text(PlanMsg.IS_OPEN));
+      }
       registry.select(SideTabs.PLAN);
     } else {
       context.navigator().open(Dock.ALARMS);
