@@ -197,6 +197,7 @@ class StatusBandTest extends GuiTest {
   void titleThatCannotShrinkEnoughLosesWholeSentences() throws Exception {
     openOnServingCluster();
     click("quick-kill-leader");
+    await("the alarm", () -> isThere("alarm-banner") && textOf("banner-news").contains("is down"));
     await("the election", () -> largeSentence().contains("was elected after"));
     Region words = (Region) find("banner-title").getParent();
     onFx(
@@ -210,7 +211,7 @@ class StatusBandTest extends GuiTest {
     await(
         "the start of a longer title",
         () -> {
-          String whole = find("alarm-banner").getAccessibleHelp().lines().findFirst().orElse("");
+          String whole = String.valueOf(find("alarm-banner").getAccessibleHelp());
           return whole.startsWith(textOf("banner-title") + " ")
               && textOf("banner-title").endsWith(".")
               && Clipping.in(stage().getScene()).stream().noneMatch(it -> it.contains("title"));

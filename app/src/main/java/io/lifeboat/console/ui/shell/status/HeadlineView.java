@@ -58,6 +58,8 @@ final class HeadlineView extends HBox {
     String text = forms.stream().filter(form -> fits(form, 1)).findFirst().orElse(forms.getFirst());
     sentence.setText(text);
     sentence.pseudoClassStateChanged(LONG, !fits(text, FULL_SIZE));
+    // A new width arrives during layout, after this frame's styles.
+    sentence.applyCss();
   }
 
   private boolean fits(String text, double size) {
