@@ -1,8 +1,8 @@
 package io.lifeboat.console.cli;
 
 import io.lifeboat.console.application.files.BuiltInFile;
-import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.cli.common.BaseCommand;
+import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.TerminalWriter;
@@ -54,8 +54,7 @@ final class HelpCommand extends BaseCommand {
 
   /** On call, the trainee has a shell, and perhaps no copy of the manual. */
   private void printRunbook() {
-    String page =
-        messages.language() == Language.CHINESE ? "etcd-runbook.zh.md" : "etcd-runbook.md";
+    String page = messages.get(CliMsg.RUNBOOK_PAGE);
     BuiltInFile.text(RUNBOOK, page).lines().forEach(terminal.out()::println);
   }
 }
