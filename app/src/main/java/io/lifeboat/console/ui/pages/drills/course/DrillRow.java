@@ -18,8 +18,13 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** A drill or an incident in a list, with a mark for the trainee's result. */
 final class DrillRow extends Button {
-  private static final KeysByName<Standing> NAMES =
-      KeysByName.of(Standing.class, CourseMsg.class, "standing-*");
+  /** A class of its own, because a control's constants cannot be read before JavaFX runs. */
+  private static final class Names {
+    static final KeysByName<Standing> OF_STANDING =
+        KeysByName.of(Standing.class, CourseMsg.class, "standing-*");
+
+    private Names() {}
+  }
 
   /**
    * @param onOpen receives the id of this row
@@ -32,7 +37,7 @@ final class DrillRow extends Button {
     setWrapText(true);
     setMinHeight(USE_PREF_SIZE);
     setMaxWidth(Double.MAX_VALUE);
-    setAccessibleHelp(i18n.text(NAMES.key(standing)));
+    setAccessibleHelp(i18n.text(Names.OF_STANDING.key(standing)));
     setOnAction(_ -> onOpen.accept(id));
   }
 
@@ -40,7 +45,7 @@ final class DrillRow extends Button {
   static Node legend(I18n i18n) {
     FlowPane legend = Boxes.flow("course-legend");
     for (Standing standing : Standing.values()) {
-      Label label = Labels.line(i18n.text(NAMES.key(standing)), "muted");
+      Label label = Labels.line(i18n.text(Names.OF_STANDING.key(standing)), "muted");
       label.setGraphic(markOf(standing));
       legend.getChildren().add(label);
     }
