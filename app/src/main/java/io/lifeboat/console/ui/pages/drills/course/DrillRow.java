@@ -18,7 +18,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** A drill or an incident in a list, with a mark for the trainee's result. */
 final class DrillRow extends Button {
-  /** A class of its own, because a control's constants cannot be read before JavaFX runs. */
+  /** A separate class, because a control's constants cannot be read before JavaFX runs. */
   private static final class Names {
     static final KeysByName<Standing> OF_STANDING =
         KeysByName.of(Standing.class, CourseMsg.class, "standing-*");
