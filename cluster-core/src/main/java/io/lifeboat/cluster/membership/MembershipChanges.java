@@ -21,7 +21,9 @@ import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SupersededException;
 import io.lifeboat.cluster.quorum.Membership;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +54,7 @@ public final class MembershipChanges {
   private final NodeProcesses processes;
   private final BiConsumer<NodeId, CommandId> endpointAdded;
   private final PendingRemovals unsettled;
+  private final Map<NodeId, CompletableFuture<Outcome>> retirements = new HashMap<>();
   private Consumer<NodeHandle> whenAdded = handle -> {};
 
   /**
@@ -107,7 +110,15 @@ public final class MembershipChanges {
   // Adding
 
   public CompletableFuture<Outcome> add(CommandId id, NodeId node) {
-    return change(id, new OperatorCommand.AddNode(node), () -> join(id, node));
+    return change(id, new OperatorCommand.AddNode(node), () -> joinOnceRetired(id, node));
+  }
+
+  /** A removal that is committed late is no change in progress while it moves the files. */
+  private CompletableFuture<Outcome> joinOnceRetired(CommandId id, NodeId node) {
+    CompletableFuture<Outcome> retired = retirements.remove(node);
+    return retired == null || retired.isDone()
+        ? join(id, node)
+        : retired.thenComposeAsync(_ -> join(id, node), context::run);
   }
 
   private CompletableFuture<Outcome> join(CommandId id, NodeId node) {
@@ -349,6 +360,7 @@ public final class MembershipChanges {
 
   /** Stops the node and sets its files aside, once the configuration without it is committed. */
   private void retireNode(CommandId id, NodeHandle handle, CompletableFuture<Outcome> result) {
+    retirements.put(handle.node(), result);
     processes.retire(handle, id);
     persistMembers();
     handle

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
@@ -14,6 +15,7 @@ import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,10 +45,17 @@ class UnfinishedRemovalTest {
     }
 
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
+      // At the fact, the node may still be closing its files.
+      CompletableFuture<Outcome> added = new CompletableFuture<>();
+      cluster.subscribe(
+          record -> {
+            if (record.fact().equals(new Fact.NodeRemoved(N3))) {
+              Futures.forward(cluster.submit(new OperatorCommand.AddNode(N3)).outcome(), added);
+            }
+          });
       FactWatch facts = start(cluster);
 
-      facts.await(Fact.NodeRemoved.class, removed -> removed.node().equals(N3));
-      carryOut(cluster, new OperatorCommand.AddNode(N3));
+      assertThat(added.join()).isInstanceOf(Outcome.Ok.class);
       assertThat(facts.all(Fact.NodeRemoved.class)).hasSize(1);
     }
   }
