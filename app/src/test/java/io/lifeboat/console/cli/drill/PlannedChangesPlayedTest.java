@@ -59,7 +59,7 @@ class PlannedChangesPlayedTest {
   }
 
   @Test
-  void documentedProcedureEarnsFullPoints() {
+  void documentedProcedureEarnsFullPoints() throws IOException {
     playAll(
         _ -> true,
         "follow_procedure",
@@ -71,20 +71,21 @@ class PlannedChangesPlayedTest {
 
   @Test
   @EnabledIfSystemProperty(named = CASES, matches = ".+")
-  void changingWithoutLookingFailsWithEveryWeakness() {
+  void changingWithoutLookingFailsWithEveryWeakness() throws IOException {
     playAll(Case::isWeak, "change_blindly", ShellPlay::assertNotPassed);
   }
 
   @Test
   @EnabledIfSystemProperty(named = CASES, matches = ".+")
-  void postponingPassesWithWeaknessThatCanWait() {
+  void postponingPassesWithWeaknessThatCanWait() throws IOException {
     playAll(
         each -> each.isWeak() && !each.drill.plans(Change.RENEW),
         "postpone",
         result -> assertThat(result.output()).contains("Passed, 100 of 100"));
   }
 
-  private void playAll(Predicate<Case> isMeant, String play, Consumer<EtcdTerminal.Result> check) {
+  private void playAll(Predicate<Case> isMeant, String play, Consumer<EtcdTerminal.Result> check)
+      throws IOException {
     ShellPlay.playAll(
         BuiltInDrills.PLANNED_CHANGES.stream()
             .map(BuiltInDrills::load)

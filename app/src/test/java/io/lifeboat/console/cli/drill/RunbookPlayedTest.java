@@ -89,7 +89,8 @@ class RunbookPlayedTest {
   }
 
   private void playAll(
-      Predicate<Drill> isChosen, String script, BiConsumer<Drill, EtcdTerminal.Result> check) {
+      Predicate<Drill> isChosen, String script, BiConsumer<Drill, EtcdTerminal.Result> check)
+      throws IOException {
     Map<String, ShellPlay> plays = new LinkedHashMap<>();
     for (long seed = 0; seed < 100; seed++) {
       Drill source = BuiltInDrills.load(OnCall.IN_TERMINAL.draw(seed).id().replace("on-call-", ""));

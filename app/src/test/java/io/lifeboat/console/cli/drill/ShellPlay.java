@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
+import org.awaitility.Awaitility;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +29,8 @@ import org.slf4j.LoggerFactory;
 record ShellPlay(
     String name, String arguments, String script, Consumer<EtcdTerminal.Result> check) {
   private static final Logger log = LoggerFactory.getLogger(ShellPlay.class);
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final String SHELL_OPENED = "shell-opened";
 
   /** The runbook's own functions, and its commands for certificates. */
   static String runbookFunctions() throws IOException {
@@ -49,12 +52,23 @@ record ShellPlay(
     assertThat(result.code()).isOne();
   }
 
-  static void playAll(List<ShellPlay> plays, Path folder) {
+  /**
+   * A play starts when the shell of the one before has opened. A start takes the processors, and
+   * etcd's alert on slow requests would page the trainee next to it.
+   */
+  static void playAll(List<ShellPlay> plays, Path folder) throws IOException {
     assertThat(plays).isNotEmpty();
     Map<ShellPlay, Future<EtcdTerminal.Result>> results = new LinkedHashMap<>();
     try (ExecutorService pool =
         Executors.newFixedThreadPool(Integer.getInteger("drill.atOnce", 3))) {
-      plays.forEach(play -> results.put(play, pool.submit(() -> play.run(folder))));
+      for (ShellPlay play : plays) {
+        Path home = Files.createTempDirectory(folder, "");
+        Future<EtcdTerminal.Result> result = pool.submit(() -> play.run(home));
+        results.put(play, result);
+        Awaitility.await()
+            .atMost(LIMIT.multipliedBy(2))
+            .until(() -> result.isDone() || Files.exists(home.resolve(SHELL_OPENED)));
+      }
     }
     SoftAssertions.assertSoftly(
         softly ->
@@ -66,9 +80,9 @@ record ShellPlay(
                         .doesNotThrowAnyException()));
   }
 
-  private EtcdTerminal.Result run(Path folder) throws Exception {
-    Path home = Files.createTempDirectory(folder, "");
-    Files.writeString(home.resolve("typed"), script);
+  private EtcdTerminal.Result run(Path home) throws Exception {
+    Files.writeString(
+        home.resolve("typed"), "touch '" + home.resolve(SHELL_OPENED) + "'\n" + script);
     String flags =
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(flag -> flag.startsWith("--"))
@@ -78,7 +92,7 @@ record ShellPlay(
             "SHELL=bash exec \"$JAVA\" -XX:TieredStopAtLevel=1 %s io.lifeboat.console.Launcher drill %s --shell --lang en <typed"
                 .formatted(flags, arguments),
             home,
-            Duration.ofMinutes(5));
+            LIMIT);
     log.warn("{} ({}):\n{}", name, arguments, result.output());
     return result;
   }
