@@ -74,6 +74,11 @@ final class WindowPreferences {
     Rectangle2D screen = Screen.getPrimary().getVisualBounds();
     stage.setWidth(Math.min(WIDTH, screen.getWidth()));
     stage.setHeight(Math.min(HEIGHT, screen.getHeight()));
+    if (!stage.isShowing()) {
+      // GTK would centre it before it has a frame, with the title bar above a small screen.
+      stage.setX(screen.getMinX() + (screen.getWidth() - stage.getWidth()) / 2);
+      stage.setY(screen.getMinY() + (screen.getHeight() - stage.getHeight()) / 3);
+    }
     WindowBounds place = preferences.window();
     if (place != null && isOnScreen(place)) {
       stage.setX(place.x());
