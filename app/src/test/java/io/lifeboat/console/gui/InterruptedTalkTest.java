@@ -187,13 +187,14 @@ class InterruptedTalkTest extends GuiTest {
   }
 
   private void assertCardIsTrue() throws Exception {
+    await("the check", () -> textOf("closing-writes").equals("No acknowledged write was lost."));
+    String line = onFx(() -> textOf("closing-line"));
+    // The card also counts the writes of the check, so the clusters are asked after it.
     List<Long> written =
         stores.stream()
             .map(store -> WriteCount.of(store.latest()).map(WriteCount::written).orElse(0L))
             .toList();
     long all = written.stream().mapToLong(Long::longValue).sum();
-    await("the check", () -> textOf("closing-writes").equals("No acknowledged write was lost."));
-    String line = onFx(() -> textOf("closing-line"));
 
     // A cluster acknowledges some more writes while it is closed.
     assertThat(Long.parseLong(line.replaceAll("(?s) .*|,", ""))).isBetween(all / 2, all);
