@@ -387,9 +387,13 @@ class EtcdClusterTest {
   /** The member runs until the leader's first heartbeat is let through. */
   @Test
   @Tag("slow")
-  void killIsNotRevertedByStartWhoseMemberExits() {
+  void killIsNotRevertedByStartWhoseMemberExits() throws Exception {
     start(CONFIG);
     NodeId victim = FactWatch.otherThan(leader, 3);
+    // It exits only if the leader knows that it had entries. The second proposal follows its
+    // acknowledgement of the first.
+    assertThat(etcdctl(victim, "put", "first", "1")).isTrue();
+    assertThat(etcdctl(victim, "put", "second", "2")).isTrue();
     carryOut(new NemesisCommand.KillNode(victim, 0));
     carryOut(
         new NemesisCommand.DisturbLinks(
