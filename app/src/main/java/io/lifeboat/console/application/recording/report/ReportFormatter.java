@@ -14,6 +14,7 @@ import io.lifeboat.console.application.recording.report.RunReport.SubmittedComma
 import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.SafetyState.PropertyResult;
 import io.lifeboat.console.application.state.SafetyState.Verdict;
+import io.lifeboat.console.application.state.failover.Milestone;
 import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
@@ -32,7 +33,6 @@ import java.text.NumberFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -114,12 +114,10 @@ final class ReportFormatter {
       if (transfers > 0) {
         said.add(get(ReportMsg.SUMMARY_TRANSFERS, transfers));
       }
-      failovers.stream()
-          .map(Failover::firstClientSuccessMs)
-          .filter(Objects::nonNull)
-          .mapToDouble(Double::doubleValue)
-          .max()
-          .ifPresent(longest -> said.add(get(ReportMsg.SUMMARY_LONGEST, toDuration(longest))));
+      Double longest = Milestone.FIRST_CLIENT.longestMs(failovers);
+      if (longest != null) {
+        said.add(get(ReportMsg.SUMMARY_LONGEST, toDuration(longest)));
+      }
     }
     said.add(describeAvailability(report.service()));
     long answered =

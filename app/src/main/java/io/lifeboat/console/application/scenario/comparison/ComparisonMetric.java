@@ -2,17 +2,15 @@ package io.lifeboat.console.application.scenario.comparison;
 
 import io.lifeboat.cluster.account.AccountSummary;
 import io.lifeboat.cluster.checker.ClientSummary;
-import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.scenario.ComparedRun;
 import io.lifeboat.cluster.scenario.RingMoment;
 import io.lifeboat.cluster.scenario.ScenarioReport;
+import io.lifeboat.console.application.state.failover.Milestone;
 import io.lifeboat.console.application.text.ComparisonMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -87,9 +85,9 @@ public enum ComparisonMetric {
       case RECOVERED -> run.report().reaction().recoveredMs();
       case STARTUP -> run.report().startupMs();
       case CONNECTIONS_REFUSED -> run.connectionsRefused();
-      case ELECTED -> longest(run, Failover::electedMs);
-      case READY -> longest(run, Failover::firstCommitMs);
-      case FIRST_WRITE -> longest(run, Failover::firstClientSuccessMs);
+      case ELECTED -> Milestone.ELECTED.longestMs(run.report().failovers());
+      case READY -> Milestone.FIRST_COMMIT.longestMs(run.report().failovers());
+      case FIRST_WRITE -> Milestone.FIRST_CLIENT.longestMs(run.report().failovers());
       case BEHIND ->
           nodes == null
               ? null
@@ -123,14 +121,5 @@ public enum ComparisonMetric {
       return run.p99Ms();
     }
     return (account.critical().counts().due() > 0 ? account.critical() : account.normal()).p99Ms();
-  }
-
-  private static @Nullable Double longest(
-      ComparedRun run, Function<Failover, @Nullable Double> phase) {
-    return run.report().failovers().stream()
-        .map(phase)
-        .filter(Objects::nonNull)
-        .max(Comparator.naturalOrder())
-        .orElse(null);
   }
 }
