@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.Reserve;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param between the state after the first of two changes, or null when there is only one
  * @param after the state after the command
  * @param leader the current leader, or null
+ * @param reserve the nodes and links that are slow now
  * @param isKnown whether it is known which members respond; if not, there may be no majority
  *     although there seems to be one
  */
@@ -25,6 +27,7 @@ public record QuorumForecast(
     @Nullable Topology between,
     Topology after,
     @Nullable NodeId leader,
+    Reserve reserve,
     boolean isKnown) {
 
   public static QuorumForecast of(Command command, ConsoleState state) {
@@ -44,7 +47,7 @@ public record QuorumForecast(
     }
     NodeId leader = state.service().leader();
     boolean known = !state.ledger().hidden() || (leader != null && state.service().marginKnown());
-    return new QuorumForecast(before, between, after, leader, known);
+    return new QuorumForecast(before, between, after, leader, Reserve.of(state), known);
   }
 
   public int voters() {
@@ -61,7 +64,7 @@ public record QuorumForecast(
   }
 
   public int margin() {
-    return after.margin(leader);
+    return reserve.margin(after, leader);
   }
 
   public boolean hasQuorum() {

@@ -8,7 +8,6 @@ import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
-import org.jspecify.annotations.Nullable;
 
 /** Describes a forecast: the members before and after, and how many more may fail. */
 final class QuorumFormatter {
@@ -38,6 +37,9 @@ final class QuorumFormatter {
     if (!forecast.hasQuorum()) {
       return Text.of(
           lostBefore ? FactsMsg.QUORUM_STILL_LOST : FactsMsg.QUORUM_LOST, count, forecast.quorum());
+    }
+    if (forecast.reserve().isQuorumSlow(forecast.after())) {
+      return Text.of(FactsMsg.QUORUM_HOLDS_SLOWLY, count, forecast.quorum());
     }
     return forecast.margin() == 0
         ? Text.of(FactsMsg.QUORUM_HOLDS_BARELY, count, forecast.quorum())
@@ -86,23 +88,23 @@ final class QuorumFormatter {
 
   /** "4 voters, quorum 3: may lose 1. After: 5 voters, quorum 3: may lose 2." */
   static Text describeVoters(QuorumForecast forecast) {
-    Text before = describeVoters(forecast.before(), forecast.leader());
-    Text after = describeVoters(forecast.after(), forecast.leader());
+    Text before = describeVoters(forecast.before(), forecast);
+    Text after = describeVoters(forecast.after(), forecast);
     Topology between = forecast.between();
     return between == null
         ? Text.of(FactsMsg.VOTERS_CHANGE, before, after)
-        : Text.of(
-            FactsMsg.VOTERS_BETWEEN, before, describeVoters(between, forecast.leader()), after);
+        : Text.of(FactsMsg.VOTERS_BETWEEN, before, describeVoters(between, forecast), after);
   }
 
-  private static Text describeVoters(Topology topology, @Nullable NodeId leader) {
+  private static Text describeVoters(Topology topology, QuorumForecast forecast) {
+    NodeId leader = forecast.leader();
     int voters = topology.voters().size();
     int available = voters == 0 ? 0 : topology.availableCount(leader);
     Text count =
         available == voters
             ? Text.of(FactsMsg.VOTERS_ALL, voters)
             : Text.of(FactsMsg.VOTERS_SOME, voters, available);
-    int margin = voters == 0 ? -1 : topology.margin(leader);
+    int margin = voters == 0 ? -1 : forecast.reserve().margin(topology, leader);
     return Text.of(FactsMsg.VOTERS_NOW, count, Quorum.of(voters), describeMargin(margin));
   }
 

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param leader the leader of the highest term, or null
  * @param leaderReady whether it has committed an entry of its term
  * @param available running members that can reach each other
- * @param margin how many more may fail; negative when the quorum is lost
+ * @param margin how many more the quorum can lose; negative when it is lost. Users are promised
+ *     only the {@link Reserve}
  * @param marginKnown whether {@code available} and {@code margin} are certain; a trainee does not
  *     know them while no leader hears a majority
  * @param downSinceMicros when the service became unavailable, or null

@@ -130,7 +130,7 @@ record AlarmConditionMonitor(
     collector.addClusterCondition(
         AlarmKind.QUORUM_MARGIN_ZERO, voters.margin() == 0 && voters.available() < voters.count());
     collector.addServiceUnavailable(after.service().unservedSinceMicros());
-    voters.down().forEach(node -> collector.addNodeDown(node, voters.margin()));
+    voters.down().forEach(node -> collector.addNodeDown(node, voters.reserve()));
     for (NodeId node : voters.silent()) {
       AlarmKey down = new AlarmKey(AlarmKind.NODE_DOWN, new AlarmSubject.Node(node));
       collector.setTitle(down, Text.of(AlarmMsg.NODE_SILENT, node));

@@ -60,11 +60,13 @@ public record AlarmContext(
    * The members that count for the quorum.
    *
    * @param available how many run and can work together
-   * @param margin how many more may fail; negative when the quorum is lost
+   * @param margin how many of them the quorum does not need; negative when it is lost
+   * @param reserve the same without the slow ones; it only matters while one is down
    * @param down those whose processes have ended
    * @param silent those of {@code down} that may run, but do not answer
    */
-  public record Voters(int count, int available, int margin, Set<NodeId> down, Set<NodeId> silent) {
+  public record Voters(
+      int count, int available, int margin, int reserve, Set<NodeId> down, Set<NodeId> silent) {
     public Voters {
       down = NodeSet.copyOf(down);
     }

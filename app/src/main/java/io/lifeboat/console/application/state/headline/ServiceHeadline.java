@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state.headline;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.Reserve;
 import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.narration.Wording;
@@ -90,8 +91,9 @@ final class ServiceHeadline {
     if (!service.marginKnown() || service.status() == ServiceStatus.UNKNOWN) {
       return Text.of(HeadlineMsg.ELECTED_UNTIMED, leader(state));
     }
-    return service.margin() == 0
+    int margin = Reserve.marginOf(state);
+    return margin == 0
         ? Text.of(HeadlineMsg.GOES_ON_NO_MARGIN)
-        : Text.of(HeadlineMsg.GOES_ON, service.margin());
+        : Text.of(HeadlineMsg.GOES_ON, margin);
   }
 }

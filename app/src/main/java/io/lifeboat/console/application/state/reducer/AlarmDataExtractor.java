@@ -16,6 +16,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.state.NodeScans;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.Reserve;
 import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
@@ -84,9 +85,12 @@ final class AlarmDataExtractor {
         nodes(
             state,
             node -> node.canParticipate() && state.cluster().links().isUnresponsive(node.node()));
-    return rests
-        ? new Voters(count, count, Quorum.margin(count, count), Set.of(), silent)
-        : new Voters(count, service.available(), service.margin(), downNodes(state), silent);
+    if (rests) {
+      return new Voters(count, count, Quorum.margin(count, count), 0, Set.of(), silent);
+    }
+    Set<NodeId> down = downNodes(state);
+    int reserve = down.isEmpty() ? 0 : Reserve.marginOf(state);
+    return new Voters(count, service.available(), service.margin(), reserve, down, silent);
   }
 
   /** Members whose processes have ended, except quarantined ones, which have their own alarm. */

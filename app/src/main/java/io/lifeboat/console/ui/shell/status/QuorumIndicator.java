@@ -38,7 +38,7 @@ final class QuorumIndicator extends HBox {
               ? "unknown"
               : i < available ? "present" : available < pips.quorum() ? "needed" : "missing";
       pip.getStyleClass().addAll("pip", kind);
-      if (available != null && i < available && i >= available - pips.damaged()) {
+      if (available != null && i < available && i >= available - pips.weak()) {
         pip.getStyleClass().add("damaged");
       }
       if (i == pips.quorum()) {

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState.LevelState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.RecentService;
+import io.lifeboat.console.application.state.Reserve;
 import io.lifeboat.console.application.state.RunInfo;
 import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.ServiceStatus;
@@ -62,8 +63,9 @@ record StatusModel(
    * The quorum as one pip for each voter.
    *
    * @param available how many work together; null when that is not known
+   * @param weak how many of those are no reserve, because they are damaged or slow
    */
-  record Pips(int voters, int quorum, @Nullable Integer available, int damaged) {}
+  record Pips(int voters, int quorum, @Nullable Integer available, int weak) {}
 
   private record StateLabel(Text text, Tone tone) {
     StateLabel(Tone tone, FrameMsg key, Object... arguments) {
@@ -90,7 +92,7 @@ record StatusModel(
             service.voters(),
             service.quorum(),
             known ? (Integer) service.available() : null,
-            countDamagedVoters(state)),
+            Math.max(countDamagedVoters(state), service.margin() - Reserve.marginOf(state))),
         known ? quorum(state) : Text.of(FrameMsg.QUORUM_NOT_KNOWN),
         state
             .degradation()
@@ -148,7 +150,11 @@ record StatusModel(
         && (!service.hasBareQuorum() || ServiceJudge.isImpaired(state))) {
       return new StateLabel(Tone.RISK, FrameMsg.STATE_DEGRADED);
     }
-    return service.hasBareQuorum() || !state.fullDisks().isEmpty() || state.safety().hasViolation()
+    boolean lacksNodes =
+        service.available() < service.voters() || !Reserve.of(state).slowNodes().isEmpty();
+    return (lacksNodes && Reserve.marginOf(state) == 0)
+            || !state.fullDisks().isEmpty()
+            || state.safety().hasViolation()
         ? new StateLabel(Tone.RISK, FrameMsg.STATE_AT_RISK)
         : new StateLabel(Tone.NORMAL, FrameMsg.STATE_UP);
   }
@@ -173,12 +179,13 @@ record StatusModel(
     if (margin > 0 && damaged > 0) {
       return Text.of(UiMsg.QUORUM_DAMAGED, damaged);
     }
-    if (margin == 0) {
+    int reserve = Reserve.marginOf(state);
+    if (reserve == 0) {
       return Text.of(UiMsg.QUORUM_NO_MARGIN);
     }
     // A trainee sees whom the leader hears, but not whether the followers reach each other.
     return Text.of(
-        state.ledger().hidden() ? UiMsg.QUORUM_MARGIN_AT_MOST : UiMsg.QUORUM_MARGIN, margin);
+        state.ledger().hidden() ? UiMsg.QUORUM_MARGIN_AT_MOST : UiMsg.QUORUM_MARGIN, reserve);
   }
 
   /** A damaged node may still vote, but it is no reserve. */

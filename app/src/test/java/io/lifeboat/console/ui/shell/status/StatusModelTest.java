@@ -201,10 +201,18 @@ class StatusModelTest {
   }
 
   @Test
+  void slowVoterIsNoReserve() {
+    Facts facts =
+        serving(5).killed(4).fault("f1", FaultKind.SLOW_DISK, 3, FaultPhase.VERIFIED, null);
+    assertThat(row(facts)).startsWith("At risk").endsWith("| no node may fail");
+    assertThat(StatusModel.of(facts.state()).pips().weak()).isOne();
+  }
+
+  @Test
   void damagedVoterIsNoReserve() {
     Facts facts =
         serving(3).fault("f1", FaultKind.STATE, 3, FaultPhase.COMPLETED, null, "1 bit", "c1");
     assertThat(row(facts)).endsWith("| 1 damaged voter");
-    assertThat(StatusModel.of(facts.state()).pips().damaged()).isOne();
+    assertThat(StatusModel.of(facts.state()).pips().weak()).isOne();
   }
 }
