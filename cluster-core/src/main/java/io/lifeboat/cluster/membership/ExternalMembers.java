@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.membership;
 
+import static io.lifeboat.cluster.quorum.Membership.OUTSIDE;
+
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
@@ -26,9 +28,6 @@ import java.util.concurrent.CompletableFuture;
  * its members with other flags. Runs on the conductor's thread.
  */
 public final class ExternalMembers {
-  /** The cause of the faults that end with a member, and of those that extend to a new one. */
-  private static final CommandId OUTSIDE = new CommandId("outside");
-
   private final ClusterContext context;
   private final ExternalCluster cluster;
   private final NodeProcesses processes;

@@ -116,6 +116,12 @@ public final class MembershipChanges {
   /** A removal that is committed late is no change in progress while it moves the files. */
   private CompletableFuture<Outcome> joinOnceRetired(CommandId id, NodeId node) {
     CompletableFuture<Outcome> retired = retirements.remove(node);
+    NodeHandle former = context.find(node).orElse(null);
+    if (retired == null && former != null && context.config.engine().isExternal()) {
+      // The engine's own tools leave the files of a member that they remove.
+      retired = new CompletableFuture<>();
+      setFilesAside(former, retired);
+    }
     return retired == null || retired.isDone()
         ? join(id, node)
         : retired.thenComposeAsync(_ -> join(id, node), context::run);
@@ -363,6 +369,10 @@ public final class MembershipChanges {
     retirements.put(handle.node(), result);
     processes.retire(handle, id);
     persistMembers();
+    setFilesAside(handle, result);
+  }
+
+  private void setFilesAside(NodeHandle handle, CompletableFuture<Outcome> result) {
     handle
         .filesFree()
         .whenComplete(

@@ -30,6 +30,8 @@ public record Membership(
     MemberConfiguration committed,
     Map<NodeId, MemberConfiguration> reported,
     @Nullable Change change) {
+  /** The cause of what follows from a change with an external engine's own tools. */
+  public static final CommandId OUTSIDE = new CommandId("outside");
 
   public Membership {
     reported = NodeMap.copyOf(reported);

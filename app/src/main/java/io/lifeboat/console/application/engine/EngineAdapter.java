@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -41,19 +42,24 @@ public interface EngineAdapter {
     return ShellEnvironment.EMBEDDED;
   }
 
-  /** The lines for a POSIX shell that do the same as the command. */
+  /** The lines for a shell that do the same as the command. */
   default List<String> terminalLines(Command command, ConsoleState state) {
     return List.of();
   }
 
-  /** The lines for a POSIX shell that end an alarm for which the console has no command. */
-  default List<String> terminalLines(AlarmKind alarm, ConsoleState state) {
-    return List.of();
+  /** The next step to end an alarm for which the console has no command. */
+  default Optional<TerminalStep> stepToEnd(AlarmKind alarm, ConsoleState state) {
+    return Optional.empty();
+  }
+
+  /** Empty if the engine promotes its learners by itself. */
+  default Optional<TerminalStep> stepToPromote(NodeId learner, ConsoleState state) {
+    return Optional.empty();
   }
 
   /**
-   * The lines for a POSIX shell that make a survivor a cluster of one; none if the console has a
-   * command for that, or the engine cannot do it.
+   * The lines for a shell that make a survivor a cluster of one; none if the console has a command
+   * for that, or the engine cannot do it.
    */
   default List<String> recoveryLines(NodeId survivor, ConsoleState state) {
     return List.of();

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.engine;
 import java.io.File;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lines for a terminal, such as the one that points it at the cluster of an external engine. */
@@ -14,6 +15,13 @@ public final class TerminalSetUp {
   /** For this system's usual shell. */
   public static String line() {
     return onPath(loadCommand(IS_POSIX));
+  }
+
+  /** Lets lines that use the engine's variables run in a terminal that has none, or old ones. */
+  public static List<String> withVariables(List<String> lines) {
+    return lines.stream().anyMatch(line -> line.contains("$"))
+        ? Stream.concat(Stream.of(loadCommand(IS_POSIX)), lines.stream()).toList()
+        : lines;
   }
 
   /** Puts Lifeboat on the PATH before this command, if necessary. */

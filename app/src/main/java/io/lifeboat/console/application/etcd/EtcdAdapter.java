@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.engine.ShellEnvironment;
+import io.lifeboat.console.application.engine.TerminalStep;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -14,6 +15,7 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -63,13 +65,35 @@ public final class EtcdAdapter implements EngineAdapter {
   }
 
   @Override
-  public List<String> terminalLines(AlarmKind alarm, ConsoleState state) {
-    return forInstalledVersion(EtcdctlCommands.of(alarm), state);
+  public Optional<TerminalStep> stepToEnd(AlarmKind alarm, ConsoleState state) {
+    EtcdctlCommands commands = new EtcdctlCommands(state);
+    return switch (alarm) {
+      case NO_SPACE -> Optional.of(SpaceAlarmSteps.next(state));
+      case DATABASE_GROWTH -> SpaceAlarmSteps.forGrowth(state);
+      case STORE_CORRUPT ->
+          Optional.of(
+              new TerminalStep(
+                  Text.of(EtcdMsg.STEP_DISARM),
+                  alarm.guidance(),
+                  alarm.condition(),
+                  List.of(commands.compare(), commands.disarm())));
+      default -> Optional.empty();
+    };
+  }
+
+  @Override
+  public Optional<TerminalStep> stepToPromote(NodeId learner, ConsoleState state) {
+    return Optional.of(
+        new TerminalStep(
+            Text.of(EtcdMsg.STEP_PROMOTE, learner),
+            Text.of(EtcdMsg.STEP_PROMOTE_BRINGS, learner),
+            Text.of(EtcdMsg.SIGN_LEARNER, learner),
+            List.of(new EtcdctlCommands(state).promote(learner))));
   }
 
   @Override
   public List<String> recoveryLines(NodeId survivor, ConsoleState state) {
-    return EtcdctlCommands.toRecover(survivor, state);
+    return new EtcdctlCommands(state).recoverFrom(survivor);
   }
 
   @Override

@@ -55,14 +55,15 @@ final class DamagedCopies {
   }
 
   /**
-   * The nodes in the order of their repairs. One that is down costs no vote, one with damaged files
-   * may not start again, and the leader's repair costs an election.
+   * The nodes in the order of their repairs. A learner or one that is down costs no vote, one with
+   * damaged files may not start again, and the leader's repair costs an election.
    */
   static List<NodeId> inOrder(ConsoleState state) {
     return state.nodes().stream()
         .filter(node -> needsRepair(node, state) || state.isUnderRepair(node.node()))
         .sorted(
             Comparator.comparing((ObservedNode node) -> !state.isUnderRepair(node.node()))
+                .thenComparing(node -> !state.members().learners().contains(node.node()))
                 .thenComparing(ObservedNode::canParticipate)
                 .thenComparing(node -> !hasDamagedFiles(node.node(), state))
                 .thenComparing(node -> node.node().equals(state.service().leader())))

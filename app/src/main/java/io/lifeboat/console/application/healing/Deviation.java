@@ -41,7 +41,11 @@ record Deviation(Kind kind, String what, Command command) {
     LEVEL,
     DAMAGE,
     DIFFERENCE,
-    MISSING
+    MISSING;
+
+    boolean needsQuorum() {
+      return compareTo(SWITCH) >= 0;
+    }
   }
 
   /** Whether both concern the same thing. The command may differ in a name or a reason. */

@@ -124,7 +124,15 @@ record Forecast(ConsoleState state, List<Remedy> open, List<NodeId> damaged) {
         && others.largestGroup(null).size() >= others.quorum()
         && open.stream()
             .filter(each -> each.cause() != Cause.OTHER)
-            .noneMatch(each -> needsAll || each.affects(node));
+            .noneMatch(each -> needsAll || each.affects(node) || holdsUpJoining(each));
+  }
+
+  /** Repairs and comparisons wait for the nodes that are joining, so these must be able to. */
+  boolean holdsUpJoining(Remedy remedy) {
+    return state.nodes().stream()
+        .filter(node -> Symptoms.isJoining(node) || state.members().isAdding(node.node()))
+        .anyMatch(
+            node -> remedy.affects(node.node()) || state.run().algorithm() == Algorithm.PAXOS);
   }
 
   /**

@@ -79,9 +79,10 @@ public final class HealingProcedure {
       changedNanos = nowNanos;
     }
     boolean late = nowNanos - changedNanos > PATIENCE_NANOS;
+    boolean isDamaged = left.stream().anyMatch(each -> isOpen(each, Kind.DAMAGE));
     for (Kind kind : Kind.values()) {
       List<Deviation> open = left.stream().filter(each -> isOpen(each, kind)).toList();
-      if (kind == Kind.DAMAGE && !open.isEmpty() && !late && !state.topology().hasQuorum()) {
+      if (kind.needsQuorum() && isDamaged && !late && !state.topology().hasQuorum()) {
         return followPlan(state, nowNanos);
       }
       given.removeIf(each -> countLeaderless(each, state) == 1 && attempted.add(each.command()));

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.healing;
 import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -11,10 +12,13 @@ import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The nodes that a failed repair or a recovery has left outside, unless others have joined. */
+/**
+ * The nodes that a repair, a replacement or a recovery has left outside, unless others have joined.
+ */
 final class MissingMembers {
   private static final long LEAVING_MICROS = 30_000_000;
 
@@ -32,11 +36,31 @@ final class MissingMembers {
             .filter(node -> !state.isUnderRepair(node) && !state.members().isAdding(node))
             .toList();
     int lacking = Math.max(0, beforeRecovery.size() - state.cluster().presentNodes().size());
-    return Stream.concat(
-            outside.stream().filter(node -> !state.hasLeft(node)),
-            outside.stream().filter(beforeRecovery::contains).limit(lacking))
-        .distinct()
-        .toList();
+    List<NodeId> missing =
+        Stream.concat(
+                outside.stream().filter(node -> !state.hasLeft(node)),
+                outside.stream().filter(beforeRecovery::contains).limit(lacking))
+            .distinct()
+            .toList();
+    return missing.isEmpty() ? findUnreplaced(outside, state).stream().toList() : missing;
+  }
+
+  /**
+   * An engine's own tools replace a member by removing it first. A smaller cluster of three, five
+   * or seven is more likely what the operator wanted.
+   */
+  private static Optional<NodeId> findUnreplaced(List<NodeId> outside, ConsoleState state) {
+    int size = state.cluster().presentNodes().size();
+    if (size >= state.run().size() || (size >= 3 && size % 2 == 1)) {
+      return Optional.empty();
+    }
+    return state.events().reversed().stream()
+        .filter(event -> event.title().key() == FactsMsg.NODE_REMOVED)
+        .takeWhile(event -> Membership.OUTSIDE.equals(event.cause()))
+        .filter(event -> !hasRemovedSince(event.atMicros() - LEAVING_MICROS, state))
+        .flatMap(event -> event.nodes().stream())
+        .filter(outside::contains)
+        .findFirst();
   }
 
   /** An external engine's recovery names only the survivor. The others are then seen to leave. */

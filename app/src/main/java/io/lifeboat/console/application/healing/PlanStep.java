@@ -11,6 +11,8 @@ import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.command.DataLoss;
+import io.lifeboat.console.application.engine.TerminalSetUp;
+import io.lifeboat.console.application.engine.TerminalStep;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
@@ -18,6 +20,7 @@ import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.HealingMsg;
@@ -50,15 +53,43 @@ public record PlanStep(
     return new PlanStep(name, null, Text.of(PlanMsg.BY_ITSELF), evidence, List.of());
   }
 
-  /** The general guidance of an alarm that no command of the console ends. */
+  /** Words in place of a step. */
+  static PlanStep note(PlanMsg name, PlanMsg explanation, Text evidence) {
+    return new PlanStep(Text.of(name), null, Text.of(explanation), evidence, List.of());
+  }
+
+  static PlanStep of(TerminalStep step, ConsoleState state) {
+    List<String> lines = EngineAdapters.of(state).forInstalledVersion(step.lines(), state);
+    return new PlanStep(
+        step.name(), null, step.benefit(), step.evidence(), TerminalSetUp.withVariables(lines));
+  }
+
+  /** For an alarm that no command of the console ends: the engine's step, or general guidance. */
   static PlanStep of(AlarmLine alarm, ConsoleState state) {
     AlarmKind kind = alarm.key().kind();
+    return of(
+        EngineAdapters.of(state)
+            .stepToEnd(kind, state)
+            .orElseGet(
+                () ->
+                    new TerminalStep(alarm.title(), kind.guidance(), kind.condition(), List.of())),
+        state);
+  }
+
+  PlanStep afterFailure(Text failure) {
     return new PlanStep(
-        alarm.title(),
-        null,
-        kind.guidance(),
-        kind.condition(),
-        EngineAdapters.of(state).terminalLines(kind, state));
+        name, command, Wording.joinSentences(failure, benefit), evidence, terminalLines);
+  }
+
+  /** Says why the step is no longer offered. */
+  PlanStep blockedBy(Text obstacle) {
+    Text advice = Wording.joinSentences(obstacle, Text.of(PlanMsg.REMOVE_CAUSE));
+    return new PlanStep(Text.of(PlanMsg.BLOCKED, name), null, advice, evidence, List.of());
+  }
+
+  /** The lines for a terminal, which then also finds Lifeboat if it is not on the PATH. */
+  public String script() {
+    return terminalLines.isEmpty() ? "" : TerminalSetUp.onPath(String.join("\n", terminalLines));
   }
 
   /** Whether it gives up data, or may. A new cluster has only what is in a backup. */
@@ -104,7 +135,7 @@ public record PlanStep(
   private static List<String> terminalLinesOf(Command command, ConsoleState state) {
     List<String> ofEngine = EngineAdapters.of(state).terminalLines(command, state);
     if (!ofEngine.isEmpty() || command instanceof ActivatePolicy) {
-      return ofEngine;
+      return TerminalSetUp.withVariables(ofEngine);
     }
     String fields =
         switch (command) {

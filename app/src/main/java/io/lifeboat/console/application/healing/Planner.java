@@ -6,10 +6,12 @@ import io.lifeboat.cluster.command.OperatorCommand.AddNode;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.command.SurvivorPreview;
+import io.lifeboat.console.application.engine.TerminalStep;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceStatus;
@@ -25,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Puts the steps back to health in a safe order: service first, then data, then margin. */
 final class Planner {
@@ -42,10 +45,37 @@ final class Planner {
   static List<PlanStep> stepsFor(ConsoleState state) {
     Planner planner = new Planner(state);
     if (planner.restoreService()) {
+      planner.addStepFor(kind -> kind == AlarmKind.STORE_FULL);
       planner.repairData();
       planner.restoreMargin();
+      // An absent member could raise the engine's alarm again, and a revert may end it.
+      if (state.faults().isEmpty()) {
+        planner.addStepFor(AlarmKind::refusesWrites);
+      }
     }
     return planner.steps;
+  }
+
+  /** What can still be done while the first step cannot. It changes neither members nor data. */
+  static List<PlanStep> stepsAroundObstacle(ConsoleState state) {
+    Planner planner = new Planner(state);
+    List<Remedy> open = planner.present.open();
+    List<Remedy> blocked =
+        open.stream()
+            .filter(each -> Attempts.findObstacle(each.command(), state).isPresent())
+            .toList();
+    planner.apply(
+        open.stream()
+            .filter(each -> !blocked.contains(each) && blocked.stream().noneMatch(each::needs))
+            .toList());
+    return planner.steps;
+  }
+
+  private void addStepFor(Predicate<AlarmKind> kinds) {
+    Symptoms.activeAlarms(state)
+        .filter(alarm -> !alarm.clearing() && kinds.test(alarm.key().kind()))
+        .findFirst()
+        .ifPresent(alarm -> steps.add(PlanStep.of(alarm, state)));
   }
 
   // Service
@@ -53,7 +83,7 @@ final class Planner {
   /** Returns false if what follows depends on how the last step turns out. */
   private boolean restoreService() {
     if (!forecast.after(forecast.open()).expected().hasQuorum()) {
-      apply(forecast.open());
+      apply(forecast.open().stream().filter(each -> !each.needsQuorum()).toList());
       restoreQuorum();
       return false;
     }
@@ -80,14 +110,7 @@ final class Planner {
     steps.add(
         DamagedCopies.findSurvivor(state)
             .flatMap(survivor -> recoverFrom(survivor, evidence))
-            .orElseGet(
-                () ->
-                    new PlanStep(
-                        Text.of(PlanMsg.NEW_CLUSTER),
-                        null,
-                        Text.of(PlanMsg.NO_WAY_BACK),
-                        evidence,
-                        List.of())));
+            .orElseGet(() -> PlanStep.note(PlanMsg.NEW_CLUSTER, PlanMsg.NO_WAY_BACK, evidence)));
   }
 
   /** Empty if the engine cannot go on with one node. */
@@ -103,8 +126,9 @@ final class Planner {
         .filter(lines -> !lines.isEmpty())
         .map(
             lines ->
-                new PlanStep(
-                    Text.of(PlanMsg.RECOVER_BY_HAND, survivor), null, benefit, evidence, lines));
+                new TerminalStep(
+                    Text.of(PlanMsg.RECOVER_BY_HAND, survivor), benefit, evidence, lines))
+        .map(step -> PlanStep.of(step, state));
   }
 
   // Data
@@ -113,6 +137,7 @@ final class Planner {
     for (NodeId node : present.damaged()) {
       apply(forecast.findRemedies(next -> next.canSpare(node)).orElse(forecast.open()));
       if (!state.isUnderRepair(node)) {
+        promoteLearners();
         repair(node);
       }
       forecast = forecast.afterRepair(node);
@@ -120,11 +145,10 @@ final class Planner {
     Deviation.of(state, "").stream()
         .filter(each -> each.kind() == Deviation.Kind.DIFFERENCE && !isUndecided())
         .forEach(
-            each ->
-                add(
-                    each.command(),
-                    Text.of(PlanMsg.FINDS_WRONG),
-                    Text.of(PlanMsg.SIGN_DIFFERENCE)));
+            each -> {
+              apply(forecast.open().stream().filter(forecast::holdsUpJoining).toList());
+              add(each.command(), Text.of(PlanMsg.FINDS_WRONG), Text.of(PlanMsg.SIGN_DIFFERENCE));
+            });
   }
 
   /** Another comparison would not find a majority either. */
@@ -153,9 +177,19 @@ final class Planner {
 
   private void restoreMargin() {
     apply(forecast.open());
+    promoteLearners();
     for (NodeId node : MissingMembers.of(state)) {
       add(new AddNode(node), Text.of(PlanMsg.JOINS, node), Text.of(PlanMsg.SIGN_MISSING, node));
     }
+  }
+
+  /** The engine adds one learner at a time, so every repair and addition needs this first. */
+  private void promoteLearners() {
+    Learners.awaitingPromotion(state).stream()
+        .flatMap(node -> EngineAdapters.of(state).stepToPromote(node, state).stream())
+        .map(step -> PlanStep.of(step, state))
+        .filter(step -> !steps.contains(step))
+        .forEachOrdered(steps::add);
   }
 
   // Steps
@@ -191,7 +225,7 @@ final class Planner {
     Set<NodeId> working = after.workingGroup(null);
     boolean isDown =
         state.service().status() == ServiceStatus.DOWN || WriteRefusal.of(state).isPresent();
-    boolean bringsService = isDown && !forecast.isServed() && next.isServed();
+    boolean bringsService = isDown && !forecast.isServed() && next.isServed() && !isStoreRefusing();
     if (!before.hasQuorum() && after.hasQuorum()) {
       return Text.of(
           bringsService ? PlanMsg.MAJORITY_SERVES : PlanMsg.MAJORITY,
@@ -215,6 +249,13 @@ final class Planner {
     return margin == after.margin(null) && margin > Math.max(0, before.margin(null))
         ? Wording.joinSentences(effect, Text.of(PlanMsg.MAY_FAIL, margin))
         : effect;
+  }
+
+  /** Of the remedies, only the revert of a small quota lets the store accept writes again. */
+  private boolean isStoreRefusing() {
+    return state.quota().isFull()
+        || (state.run().deployment().external().refusesWrites()
+            && state.faults().stream().noneMatch(fault -> fault.kind() == FaultKind.QUOTA));
   }
 
   private static Text describeEffect(Remedy remedy) {

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.healing;
 
-import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
 import io.lifeboat.cluster.command.SwitchCommand.ActivatePolicy;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -40,38 +40,41 @@ public record RecoveryPlan(@Nullable Text reason, List<PlanStep> steps) {
         || state.members().voters().isEmpty()) {
       return NONE;
     }
-    List<PlanStep> steps = new ArrayList<>(Planner.stepsFor(state));
-    if (steps.isEmpty()) {
-      Waits.atEnd(state).or(() -> forSymptoms(state)).ifPresent(steps::add);
+    List<PlanStep> steps = Planner.stepsFor(state);
+    if (steps.isEmpty() && Waits.atEnd(state).isEmpty()) {
+      steps = forSymptoms(state).stream().toList();
+    }
+    return new RecoveryPlan(OutageReason.of(state).orElse(null), fromNow(steps, state));
+  }
+
+  /** Puts first what can be done now, or what ends by itself. */
+  private static List<PlanStep> fromNow(List<PlanStep> planned, ConsoleState state) {
+    if (planned.isEmpty()) {
+      return Waits.atEnd(state).stream().toList();
+    }
+    List<PlanStep> steps = new ArrayList<>(planned);
+    PlanStep first = steps.getFirst();
+    Command command = first.command();
+    if (command == null) {
+      Waits.beforeManual(first, state).ifPresent(steps::addFirst);
+      return steps;
+    }
+    Optional<PlanStep> wait = Waits.before(command, state);
+    Optional<Text> obstacle = Attempts.findObstacle(command, state);
+    if (wait.isPresent()) {
+      steps.addFirst(wait.get());
+    } else if (obstacle.isPresent()) {
+      steps = new ArrayList<>(Planner.stepsAroundObstacle(state));
+      steps.add(first.blockedBy(obstacle.get()));
     } else {
-      Optional.ofNullable(steps.getFirst().command())
-          .flatMap(command -> Waits.before(command, state))
-          .ifPresent(steps::addFirst);
+      steps.set(0, Attempts.findFailure(command, state).map(first::afterFailure).orElse(first));
     }
-    // No other step serves the clients while the store itself refuses them.
-    if (state.faults().isEmpty() && steps.stream().noneMatch(RecoveryPlan::isRepair)) {
-      findStoreRefusal(state).filter(step -> !steps.contains(step)).ifPresent(steps::addFirst);
-    }
-    return new RecoveryPlan(OutageReason.of(state).orElse(null), steps);
+    return steps;
   }
 
   /** The step to take now; empty if there is none, or if it has no command. */
   public Optional<PlanStep> nextAction() {
     return steps.stream().findFirst().filter(step -> step.command() != null);
-  }
-
-  private static boolean isRepair(PlanStep step) {
-    return step.command() instanceof RebuildNode;
-  }
-
-  private static Optional<PlanStep> findStoreRefusal(ConsoleState state) {
-    return Symptoms.activeAlarms(state)
-        .filter(alarm -> !alarm.clearing() && state.service().leaderReady())
-        .filter(
-            alarm ->
-                alarm.key().kind().refusesWrites() || alarm.key().kind() == AlarmKind.STORE_FULL)
-        .findFirst()
-        .map(alarm -> PlanStep.of(alarm, state));
   }
 
   /** Nothing is left to revert, start or repair. */
@@ -87,18 +90,11 @@ public record RecoveryPlan(@Nullable Text reason, List<PlanStep> steps) {
             .toList();
     if (violations.size() == symptoms.size()) {
       Text sign = Text.of(HeadlineMsg.PROBLEM, violations.getFirst().title());
-      return Optional.of(
-          new PlanStep(
-              Text.of(PlanMsg.NOTHING_LEFT),
-              null,
-              Text.of(PlanMsg.FINDING_STAYS),
-              sign,
-              List.of()));
+      return Optional.of(PlanStep.note(PlanMsg.NOTHING_LEFT, PlanMsg.FINDING_STAYS, sign));
     }
     Text evidence = Text.of(PlanMsg.SIGN_SYMPTOMS, symptoms);
-    PlanStep wait = PlanStep.waitFor(Text.of(PlanMsg.WAIT_SETTLE), evidence);
     if (hasChangedRecently(state)) {
-      return findStoreRefusal(state).or(() -> Optional.of(wait));
+      return Optional.of(PlanStep.note(PlanMsg.WAIT_SETTLE, PlanMsg.MAY_CLEAR, evidence));
     }
     return Optional.ofNullable(Symptoms.remedy(state))
         .map(command -> PlanStep.of(command, Text.of(PlanMsg.BACK_TO_DEFAULT), evidence, state))
@@ -112,7 +108,15 @@ public record RecoveryPlan(@Nullable Text reason, List<PlanStep> steps) {
                                 && !violations.contains(alarm))
                     .findFirst()
                     .map(alarm -> PlanStep.of(alarm, state)))
-        .or(() -> Optional.of(wait));
+        .or(() -> Optional.of(withoutRemedy(evidence, state)));
+  }
+
+  /** The count of leader changes falls with time. Nothing is known to end any other symptom. */
+  private static PlanStep withoutRemedy(Text evidence, ConsoleState state) {
+    return Symptoms.activeAlarms(state)
+            .anyMatch(alarm -> alarm.clearing() || alarm.key().kind() == AlarmKind.LEADER_FLAPPING)
+        ? PlanStep.waitFor(Text.of(PlanMsg.WAIT_SETTLE), evidence)
+        : PlanStep.note(PlanMsg.NO_STEP, PlanMsg.NO_STEP_WHY, evidence);
   }
 
   private static boolean hasChangedRecently(ConsoleState state) {

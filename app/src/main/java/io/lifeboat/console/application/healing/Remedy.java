@@ -204,13 +204,15 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
         || links.stream().anyMatch(link -> link.from().equals(node) || link.to().equals(node));
   }
 
-  /**
-   * A node is not started into a fault that may end it again. A switch is written to the log, so
-   * the clients must reach a leader first.
-   */
+  /** A switch is written to the log, so the clients must reach a leader first. */
+  boolean needsQuorum() {
+    return command instanceof SwitchCommand;
+  }
+
+  /** A node is not started into a fault that may end it again. */
   boolean needs(Remedy other) {
-    if (command instanceof SwitchCommand) {
-      return !(other.command instanceof SwitchCommand);
+    if (needsQuorum()) {
+      return !other.needsQuorum();
     }
     return cause == Cause.STOPS_NODES
         && other.cause == Cause.DISTURBS_NODES

@@ -61,6 +61,8 @@ final class Symptoms {
         if (!state.cluster().links().silent().contains(node.node())) {
           parts.add(Text.of(HealingMsg.LEFT_SILENT, node.node()));
         }
+      } else if (Learners.isReadyForPromotion(node, state)) {
+        parts.add(Text.of(HealingMsg.LEFT_LEARNER, node.node()));
       } else if (isJoining(node)) {
         parts.add(Text.of(HealingMsg.LEFT_JOINING, node.node()));
       }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.healing;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand.Inject;
 import io.lifeboat.cluster.command.OperatorCommand.AddNode;
 import io.lifeboat.cluster.command.OperatorCommand.CompareReplicas;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
@@ -9,35 +10,52 @@ import io.lifeboat.cluster.command.OperatorCommand.RepairRecords;
 import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
 import io.lifeboat.cluster.command.OperatorCommand.RollingRestart;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.command.CommandService;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionState;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** What has to end by itself before the next step, or before the cluster is healthy. */
 final class Waits {
+  /** The five seconds for which members must be connected, and the time that a start takes. */
+  private static final long CONNECTING_MICROS = 8_000_000;
+
   private Waits() {}
 
-  /** Empty if the command can be given now. */
+  /** Empty if the command can be given now, or if waiting would not make it possible. */
   static Optional<PlanStep> before(Command command, ConsoleState state) {
     boolean needsCalm =
         command instanceof RebuildNode
             || command instanceof AddNode
             || command instanceof CompareReplicas;
     boolean needsIdleNodes = command instanceof RepairRecords || command instanceof RecoverQuorum;
-    return findPendingCommand(command, state)
+    return findPendingCommand(pending -> isInTheWay(pending, command), state)
         .or(() -> needsCalm || needsIdleNodes ? findRepair(state) : Optional.empty())
         .or(() -> needsCalm ? findUnsettledNodes(state) : Optional.empty())
+        .or(() -> command instanceof SwitchCommand ? findElection(state) : Optional.empty())
         .or(() -> findAutomaticRepair(command, state))
-        .or(() -> findRefusal(command, state));
+        .or(() -> findFreshConnection(command, state))
+        .or(() -> isRefused(command, state) ? findWorkInProgress(state) : Optional.empty());
+  }
+
+  /** Keys are deleted through a leader, and an engine's own tools need all nodes in place. */
+  static Optional<PlanStep> beforeManual(PlanStep step, ConsoleState state) {
+    if (step.losesData()) {
+      return Optional.empty();
+    }
+    return step.terminalLines().isEmpty() ? findElection(state) : atEnd(state);
   }
 
   /** Empty if all nodes are in place under a leader. */
@@ -45,9 +63,10 @@ final class Waits {
     return findRepair(state).or(() -> findUnsettledNodes(state));
   }
 
-  private static Optional<PlanStep> findPendingCommand(Command next, ConsoleState state) {
+  private static Optional<PlanStep> findPendingCommand(
+      Predicate<Command> matters, ConsoleState state) {
     return state.commands().reversed().stream()
-        .filter(asked -> asked.outcome() == null && isInTheWay(asked.command(), next))
+        .filter(asked -> asked.outcome() == null && matters.test(asked.command()))
         .findFirst()
         .map(
             asked ->
@@ -97,13 +116,19 @@ final class Waits {
   }
 
   private static Optional<PlanStep> findUnsettledNodes(ConsoleState state) {
-    if (state.service().leader() == null || !state.service().leaderReady()) {
-      return Optional.of(
-          PlanStep.waitFor(Text.of(PlanMsg.WAIT_ELECTION), Text.of(PlanMsg.SIGN_NO_LEADER)));
-    }
+    return findElection(state).or(() -> findJoiningNode(state));
+  }
+
+  private static Optional<PlanStep> findElection(ConsoleState state) {
+    return Optional.of(
+            PlanStep.waitFor(Text.of(PlanMsg.WAIT_ELECTION), Text.of(PlanMsg.SIGN_NO_LEADER)))
+        .filter(_ -> state.service().leader() == null || !state.service().leaderReady());
+  }
+
+  private static Optional<PlanStep> findJoiningNode(ConsoleState state) {
     return state.nodes().stream()
         .filter(node -> Symptoms.isJoining(node) || state.members().isAdding(node.node()))
-        .filter(node -> !state.isDamaged(node))
+        .filter(node -> !state.isDamaged(node) && !Learners.isReadyForPromotion(node, state))
         .findFirst()
         .map(
             node ->
@@ -112,8 +137,42 @@ final class Waits {
                     Text.of(PlanMsg.SIGN_JOINING, node.node())));
   }
 
-  private static Optional<PlanStep> findRefusal(Command command, ConsoleState state) {
-    return Optional.ofNullable(CommandService.checkWithAllRights(command, state).reason())
-        .map(reason -> PlanStep.waitFor(Text.of(PlanMsg.WAIT_POSSIBLE), reason));
+  /** The console's own command would try again, but a pasted line fails at once. */
+  private static Optional<PlanStep> findFreshConnection(Command command, ConsoleState state) {
+    if (!(command instanceof RebuildNode || command instanceof AddNode)
+        || EngineAdapters.of(state).refusalToAdd() == null) {
+      return Optional.empty();
+    }
+    long since = state.nowMicros() - CONNECTING_MICROS;
+    boolean isFresh =
+        since < 0
+            || state.commands().reversed().stream()
+                .takeWhile(asked -> asked.requestedAtMicros() > since)
+                .map(LoggedCommand::command)
+                .anyMatch(given -> LoggedCommand.isMutating(given) && !(given instanceof Inject));
+    return Optional.of(
+            PlanStep.waitFor(Text.of(PlanMsg.WAIT_CONNECTED), Text.of(PlanMsg.SIGN_JUST_CONNECTED)))
+        .filter(_ -> isFresh);
+  }
+
+  private static boolean isRefused(Command command, ConsoleState state) {
+    return !CommandService.checkWithAllRights(command, state).isAllowed();
+  }
+
+  /** A command and a repair have time limits, but the rest ends only with a quorum. */
+  private static Optional<PlanStep> findWorkInProgress(ConsoleState state) {
+    return findPendingCommand(LoggedCommand::isMutating, state)
+        .or(() -> findRepair(state))
+        .or(
+            () ->
+                findUnsettledNodes(state)
+                    .or(() -> findUncommittedMembers(state))
+                    .filter(_ -> state.topology().hasQuorum()));
+  }
+
+  private static Optional<PlanStep> findUncommittedMembers(ConsoleState state) {
+    return Optional.of(
+            PlanStep.waitFor(Text.of(PlanMsg.WAIT_SETTLE), Text.of(PlanMsg.SIGN_UNCOMMITTED)))
+        .filter(_ -> !state.members().current().equals(state.members().committed()));
   }
 }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * General information about the run.
  *
+ * @param size how many nodes it started with
  * @param flushOnCommit whether acknowledged writes are on disk in this run
  * @param housekeeping whether all nodes are being restarted to save a checkpoint
  * @param unserved whether clients have sent requests since the start without any answer so far
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunInfo(
     ConsoleState.Phase phase,
+    int size,
     int electionTimeoutMs,
     int heartbeatMs,
     boolean flushOnCommit,
@@ -27,6 +29,7 @@ public record RunInfo(
   public static final RunInfo NONE =
       new RunInfo(
           ConsoleState.Phase.BLANK,
+          0,
           0,
           0,
           false,
@@ -97,6 +100,7 @@ public record RunInfo(
       DeploymentState deployment) {
     return new RunInfo(
         phase,
+        size,
         electionTimeoutMs,
         heartbeatMs,
         flushOnCommit,

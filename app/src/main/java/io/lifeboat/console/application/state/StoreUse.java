@@ -11,7 +11,7 @@ import io.lifeboat.console.application.text.Text;
 public record StoreUse(long bytes, long quotaBytes) {
   private static final double MIB = 1 << 20;
 
-  double share() {
+  public double share() {
     return (double) bytes / quotaBytes;
   }
 

@@ -91,7 +91,9 @@ final class StatusTable {
     for (PlanStep step : plan.steps()) {
       lines.add("  " + ++number + ". " + messages.format(step.name()));
       lines.add("     " + messages.format(Wording.joinSentences(step.evidence(), step.benefit())));
-      step.terminalLines().forEach(line -> lines.add("     $ " + line));
+      // A prompt in front of the lines would be pasted with them.
+      (number == 1 ? step.script().lines() : step.terminalLines().stream())
+          .forEach(line -> lines.add("       " + line));
     }
     return lines;
   }

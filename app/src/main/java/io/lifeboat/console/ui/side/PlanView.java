@@ -7,16 +7,21 @@ import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.control.SteadyButton;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.DataFormat;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -35,6 +40,9 @@ final class PlanView extends BorderPane {
   private final Label terminal = Labels.withId(Labels.wrapping("command-line"), "plan-terminal");
   private final Label evidence = Labels.withId(Labels.wrapping(), "plan-evidence");
   private final VBox evidenceSection;
+  private final Button copy = Buttons.of("plan-copy", this::copyScript);
+  private String script = "";
+  private String copied = "";
 
   PlanView(ViewContext context) {
     this.context = context;
@@ -45,7 +53,7 @@ final class PlanView extends BorderPane {
     evidenceSection =
         Boxes.column(
             "plan-evidence", Labels.line(i18n.bind(PlanMsg.HOW_TO_TELL), "column-head"), evidence);
-    StepView first = new StepView(1, button, terminal);
+    StepView first = new StepView(1, button, terminal, copy);
     first.pseudoClassStateChanged(FIRST, true);
     steps.add(first);
     list.getChildren().add(first);
@@ -77,12 +85,22 @@ final class PlanView extends BorderPane {
     Labels.setShown(button, offer != null);
     Labels.showOrHide(
         terminal, all.isEmpty() ? null : String.join("\n", all.getFirst().terminalLines()));
+    script = all.isEmpty() ? "" : all.getFirst().script();
+    copied = script.equals(copied) ? copied : "";
+    copy.setText(i18n.text(copied.isEmpty() ? PlanMsg.COPY : PlanMsg.COPIED));
+    Labels.setShown(copy, !script.isEmpty());
     Labels.setShown(evidenceSection, !all.isEmpty());
     evidence.setText(
         all.stream()
             .map(step -> i18n.text(step.evidence()))
             .distinct()
             .collect(Collectors.joining("\n")));
+  }
+
+  private void copyScript() {
+    Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, script));
+    copied = script;
+    copy.setText(i18n.text(PlanMsg.COPIED));
   }
 
   private final class StepView extends HBox {

@@ -2,8 +2,12 @@ package io.lifeboat.console.application.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
+import io.lifeboat.cluster.command.OperatorCommand.StartNode;
+import io.lifeboat.cluster.command.OperatorCommand.StartWithFlags;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
@@ -184,6 +188,62 @@ class RecoveryPlanTest {
     assertThat(ENGLISH.format(healing.headline(facts.state(), 0).sentence()))
         .isEqualTo(
             "Heal all has stopped before a step that may lose data: Recover quorum from n1.");
+  }
+
+  @Test
+  void forcedSwitchDoesNotHoldUpRecovery() {
+    Facts facts =
+        Facts.healthy(3)
+            .add(Degradations.turned(DegradeSwitch.SHED_BATCH, SwitchPosition.FORCED_ON));
+
+    assertThat(names(wiped(wiped(facts, 2), 3))).containsExactly("Recover quorum from n1");
+  }
+
+  @Test
+  void readOnlyEndsBeforeKeysAreDeletedAndPromisesNoService() {
+    Facts facts =
+        Facts.healthy(3)
+            .add(new Fact.QuotaUsed(4 << 20, 4 << 20))
+            .add(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON))
+            .killed(3)
+            .pause(6_000)
+            .levels(1, 1, 1, 6);
+
+    assertThat(names(facts))
+        .containsSubsequence(
+            "Let the policy decide “read-only”", "The store has reached its quota");
+    assertThat(benefits(facts)).noneMatch(benefit -> benefit.contains("served"));
+  }
+
+  private static Facts failedStart(Facts facts, String id) {
+    return facts
+        .requested(id, new StartNode(N2))
+        .completed(id, new Outcome.Fail(FailReason.ENGINE, Explanation.NO_ANSWER.of()));
+  }
+
+  @Test
+  void failedStepSaysWhyAndGivesWayAfterSecondTry() {
+    Facts facts = failedStart(Facts.healthy(5).killed(2).killed(3), "c1");
+    assertThat(names(facts)).containsExactly("Start n2", "Start n3");
+    assertThat(benefits(facts).getFirst()).startsWith("The last try did not succeed: ");
+
+    failedStart(facts, "c2");
+    assertThat(names(facts)).containsExactly("Start n3", "Cannot go on with “Start n2”");
+    assertThat(benefits(facts).getLast()).contains("Waiting will not help");
+
+    facts.requested("c3", new HealAll("")).completed("c3", Outcome.Ok.PLAIN);
+    assertThat(names(facts)).containsExactly("Start n2", "Start n3");
+  }
+
+  @Test
+  void nodeThatKeepsExitingIsNotStartedForEver() {
+    Facts facts = Facts.healthy(3).killed(2);
+    for (String id : List.of("c1", "c2")) {
+      facts.requested(id, new StartWithFlags(N2, List.of())).completed(id, Outcome.Ok.PLAIN);
+    }
+    assertThat(names(facts)).containsExactly("Cannot go on with “Start n2”");
+
+    assertThat(names(facts.pause(61_000).levels(1, 1, 1, 6))).containsExactly("Start n2");
   }
 
   @Test

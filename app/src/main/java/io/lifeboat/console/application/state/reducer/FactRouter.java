@@ -43,7 +43,7 @@ record FactRouter(StateBuilder builder) {
           Fact.KeysOverwritten _,
           Fact.KeyChanged _ -> {}
       case Fact.QuotaUsed f -> builder.quota = builder.quota.with(f);
-      case Fact.StoreMeasured f -> builder.quota = builder.quota.with(f);
+      case Fact.StoreMeasured f -> builder.quota = builder.quota.with(f, builder.at);
       case Fact.WritesCounted f -> builder.client = builder.client.with(f);
       case Fact.Traffic f -> builder.links = LinksReducer.onTraffic(builder.links, f);
       case Fact.ClientOperations f -> onClientOperations(f);

@@ -29,6 +29,7 @@ final class NodeLifecycleReducer {
     builder.run =
         new RunInfo(
             Phase.STARTING,
+            f.nodes().size(),
             f.electionTimeoutMs(),
             f.heartbeatMs(),
             f.flushOnCommit(),

@@ -1,0 +1,37 @@
+package io.lifeboat.console.application.healing;
+
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ObservedNode;
+import java.util.List;
+
+/** The learners that were added with an engine's own tools. They stay learners until promoted. */
+final class Learners {
+  /** etcd promotes a learner that has this share of the leader's log. */
+  private static final double READY_SHARE = 0.9;
+
+  private Learners() {}
+
+  static List<NodeId> awaitingPromotion(ConsoleState state) {
+    return state.members().learners().stream()
+        .filter(node -> !state.members().isAdding(node) && !state.isUnderRepair(node))
+        .filter(node -> !state.cluster().isDamaged(node))
+        .filter(node -> EngineAdapters.of(state).stepToPromote(node, state).isPresent())
+        .toList();
+  }
+
+  /** Whether it has caught up, so that waiting brings nothing more. */
+  static boolean isReadyForPromotion(ObservedNode node, ConsoleState state) {
+    long highest =
+        state.nodes().stream()
+            .filter(ObservedNode::canParticipate)
+            .mapToLong(ObservedNode::commitIndex)
+            .max()
+            .orElse(0);
+    return node.status() == NodeStatus.RUNNING
+        && node.commitIndex() >= READY_SHARE * highest
+        && awaitingPromotion(state).contains(node.node());
+  }
+}
