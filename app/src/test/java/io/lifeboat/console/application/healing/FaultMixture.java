@@ -13,11 +13,14 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.SlowDisk;
+import io.lifeboat.cluster.command.NemesisCommand.StarveHost;
+import io.lifeboat.cluster.command.NemesisCommand.TearStore;
 import io.lifeboat.cluster.command.NemesisCommand.WipeDisk;
 import io.lifeboat.cluster.command.OperatorCommand.StopNode;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
@@ -39,20 +42,15 @@ record FaultMixture(Random random) {
 
   /** One fault for this state, which the cluster may still refuse. It may take several commands. */
   List<Command> draw(ConsoleState state) {
-    List<NodeId> nodes = new ArrayList<>(new TreeSet<>(state.members().voters()));
-    Collections.shuffle(nodes, random);
-    NodeId leader = state.service().leader();
-    if (leader != null && random.nextInt(3) == 0 && nodes.remove(leader)) {
-      nodes.addFirst(leader);
-    }
+    List<NodeId> nodes = shuffleVoters(state);
     NodeId node = nodes.getFirst();
     Set<Link> link = Set.of(new Link(node, nodes.getLast()));
     int half = nodes.size() / 2;
-    if (state.run().algorithm() == Algorithm.RAFT && random.nextInt(40) == 0) {
+    if (state.run().algorithm() == Algorithm.RAFT && random.nextInt(25) == 0) {
       return nodes.stream().limit(half + 1).<Command>map(each -> new WipeDisk(each, true)).toList();
     }
     return List.of(
-        switch (random.nextInt(22)) {
+        switch (random.nextInt(27)) {
           case 0, 1, 2, 3 -> new KillNode(node, 0);
           case 4 -> new StopNode(node);
           case 5, 6 -> new FreezeNode(node, 0);
@@ -75,10 +73,34 @@ record FaultMixture(Random random) {
           case 17 -> new DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, false);
           case 18 -> new WipeDisk(node, false);
           case 19 -> new Overload(2, 0, RetryMode.EAGER);
-          case 20 -> random.nextBoolean() ? new FlapLeader(1_000, 0) : new SlowDisk(node, 500, 0);
+          case 20 -> new FlapLeader(1_000, 0);
+          case 21, 22 -> new SlowDisk(node, 50 << random.nextInt(6), 0);
+          case 23 -> new StarveHost(node, 900, 0);
+          case 24 ->
+              new DisturbLinks(
+                  LinkShapes.between(Set.of(node), Set.of(nodes.getLast())),
+                  Set.of(),
+                  LinkEffect.NONE.withDelay(100 << random.nextInt(4), 0, DelayShape.UNIFORM),
+                  0);
+          case 25 -> new TearStore(node, false);
           default ->
               new ForceSwitch(
                   DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON, "ada", "", null, false);
         });
+  }
+
+  NodeId drawNode(ConsoleState state) {
+    return shuffleVoters(state).getFirst();
+  }
+
+  /** The leader is first more often than by chance. */
+  private List<NodeId> shuffleVoters(ConsoleState state) {
+    List<NodeId> nodes = new ArrayList<>(new TreeSet<>(state.members().voters()));
+    Collections.shuffle(nodes, random);
+    NodeId leader = state.service().leader();
+    if (leader != null && random.nextInt(3) == 0 && nodes.remove(leader)) {
+      nodes.addFirst(leader);
+    }
+    return nodes;
   }
 }

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.NemesisCommand.SlowDisk;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -15,8 +16,13 @@ import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.Reserve;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -34,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Follows the plan of recovery out of seeded mixtures of two to four faults. */
+/** Follows the plan of recovery out of seeded mixtures of faults and of an operator's own work. */
 @Tag("slow")
 @Tag("exclusive")
 @Timeout(value = 3, unit = TimeUnit.HOURS)
@@ -59,19 +65,45 @@ class FollowedPlanTest {
   }
 
   @Test
-  void repairBeforeQuorumIsFound() {
-    ClusterConfig config = ClusterConfig.defaults(1).withSize(3);
-    try (PlanFollower follower =
-        new PlanFollower(config, state -> RecoveryPlan.of(state).steps().reversed())) {
-      follower.start();
-      follower.inject(ChangeState.ofPrice(NodeId.of(1), false));
-      follower.inject(new KillNode(NodeId.of(2), 0));
-      follower.inject(new KillNode(NodeId.of(3), 0));
+  void repairBeforeQuorumIsFound() throws IOException {
+    try (ProbedCluster cluster =
+            new ProbedCluster(ClusterConfig.defaults(1).withSize(3), directory);
+        SeededOperator operator = new SeededOperator(cluster, new Random(1))) {
+      cluster.start();
+      operator.give(ChangeState.ofPrice(NodeId.of(1), false));
+      operator.give(new KillNode(NodeId.of(2), 0));
+      operator.give(new KillNode(NodeId.of(3), 0));
+      PlanFollower follower =
+          new PlanFollower(
+              cluster, operator, new Random(1), state -> RecoveryPlan.of(state).steps().reversed());
 
       assertThatThrownBy(follower::followToEnd)
           .hasMessageStartingWith("Not true: the step is possible")
           .hasMessageContaining("step: Repair n1");
     }
+  }
+
+  @Test
+  void slowNodeThatCountsAsReserveIsFound() throws IOException {
+    try (ProbedCluster cluster =
+            new ProbedCluster(ClusterConfig.defaults(1).withSize(3), directory);
+        SeededOperator operator = new SeededOperator(cluster, new Random(1))) {
+      cluster.start();
+      NodeId leader = Objects.requireNonNull(cluster.state().service().leader());
+      operator.give(new SlowDisk(NodeId.of(leader.number() % 3 + 1), 5_000, 0));
+      PlanFollower follower = new PlanFollower(cluster, operator, new Random(1), _ -> List.of());
+
+      assertThat(promisedMargin(cluster.state())).isZero();
+      assertThatThrownBy(() -> follower.tryReserve(state -> state.service().margin(), leader))
+          .hasMessageStartingWith("Not true: a node may fail");
+    }
+  }
+
+  /** The status bar names damaged voters instead of a number. */
+  private static int promisedMargin(ConsoleState state) {
+    return state.nodes().stream().filter(ObservedNode::canParticipate).anyMatch(state::isDamaged)
+        ? 0
+        : Reserve.marginOf(state);
   }
 
   private void followAll(int count, LongFunction<EngineKind> engines) {
@@ -102,32 +134,38 @@ class FollowedPlanTest {
             .withSize(random.nextInt(3) == 0 ? 3 : 5)
             .withTolerance(random.nextBoolean() ? ToleranceLevel.LOW : ToleranceLevel.MEDIUM)
             .withPolicy(
-                BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA))
-            .withDataDirectory(directory.resolve(engine + "-" + seed));
+                BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA));
     String name =
         "seed %d, %s, %d nodes, %s, %s"
             .formatted(
                 seed, engine, config.nodes().size(), config.tolerance(), isOld ? "old" : "young");
-    try (PlanFollower follower =
-        new PlanFollower(config, state -> RecoveryPlan.of(state).steps())) {
-      follower.start();
+    try (ProbedCluster cluster = new ProbedCluster(config, directory.resolve("s" + seed));
+        SeededOperator operator = new SeededOperator(cluster, random)) {
+      cluster.start();
       if (isOld) {
-        follower.age();
+        operator.age();
       }
       if (random.nextInt(4) == 0) {
-        follower.inject(new SetSwitch(SwitchName.AUTO_REPAIR, true));
+        operator.give(new SetSwitch(SwitchName.AUTO_REPAIR, true));
       }
+      operator.meddle();
+      PlanFollower follower =
+          new PlanFollower(cluster, operator, random, state -> RecoveryPlan.of(state).steps());
       FaultMixture mixture = new FaultMixture(random);
       for (int left = 2 + random.nextInt(3); left > 0; ) {
-        if (mixture.draw(follower.state()).stream().filter(follower::inject).count() > 0) {
+        if (mixture.draw(cluster.state()).stream().filter(operator::give).count() > 0) {
           left--;
-          follower.letTimePass(random.nextInt(2_000));
+          cluster.letTimePass(random.nextInt(2_000));
+          if (random.nextInt(3) == 0) {
+            follower.tryReserve(
+                FollowedPlanTest::promisedMargin, mixture.drawNode(cluster.state()));
+          }
         }
       }
       follower.followToEnd();
-      LOG.warn("Passed: {}\n  {}", name, follower.story());
+      LOG.warn("Passed: {}\n  {}", name, cluster.story());
       return Optional.empty();
-    } catch (AssertionError | RuntimeException e) {
+    } catch (AssertionError | IOException | RuntimeException e) {
       LOG.warn("Failed: {}: {}", name, e.toString());
       return Optional.of(name + ": " + e);
     }

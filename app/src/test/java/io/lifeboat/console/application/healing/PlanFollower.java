@@ -1,141 +1,103 @@
 package io.lifeboat.console.application.healing;
 
-import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.command.Arguments;
+import static io.lifeboat.console.application.healing.ProbedCluster.describe;
+
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
-import io.lifeboat.cluster.command.NemesisCommand.WipeDisk;
+import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
-import io.lifeboat.cluster.command.OperatorCommand.CompactLog;
-import io.lifeboat.cluster.command.OperatorCommand.LocalRead;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
-import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
-import io.lifeboat.cluster.command.OperatorCommand.StartWithFlags;
-import io.lifeboat.cluster.command.OperatorCommand.StopNode;
+import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.cluster.runtime.EmbeddedCluster;
-import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.headline.Headline;
-import io.lifeboat.console.application.state.narration.CommandText;
-import io.lifeboat.console.application.state.reducer.ConsoleStore;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.CommandMsg;
-import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.Text;
-import java.io.File;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Always takes the first step of a plan, on a real cluster. It judges by the outcomes of commands,
- * by reading keys and by counting replicas, and never asks the plan whether it was right.
+ * Always takes the first step of a plan, by its button or by its printed lines. It judges by the
+ * outcomes, by reading keys and by counting replicas, and never asks the plan whether it was right.
  */
-final class PlanFollower implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
-  private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
+final class PlanFollower {
   private static final int MAX_STEPS = 25;
 
-  private final EmbeddedCluster cluster;
-  private final ConsoleStore store;
+  private final ProbedCluster cluster;
+  private final SeededOperator operator;
+  private final Random random;
   private final Function<ConsoleState, List<PlanStep>> adviser;
-  private final List<String> acknowledged = new ArrayList<>();
-  private final List<String> story = new ArrayList<>();
-  private final Set<NodeId> spoiled = new HashSet<>();
-  private int keyCount;
   private boolean hasAnnouncedLoss;
 
-  PlanFollower(ClusterConfig config, Function<ConsoleState, List<PlanStep>> adviser) {
+  PlanFollower(
+      ProbedCluster cluster,
+      SeededOperator operator,
+      Random random,
+      Function<ConsoleState, List<PlanStep>> adviser) {
+    this.cluster = cluster;
+    this.operator = operator;
+    this.random = random;
     this.adviser = adviser;
-    cluster = new EmbeddedCluster(config);
-    store = ConsoleStore.of(cluster);
   }
 
-  void start() {
-    cluster.start().toCompletableFuture().join();
-    require("the start", () -> run(new ClientWrite("price", "100")) instanceof Outcome.Ok);
-    requireReplicas("the start", cluster.config().nodes(), cluster.config().nodes().size());
+  private ConsoleState state() {
+    return cluster.state();
   }
 
-  /** Gives the cluster a past: snapshots, compacted logs, and a second term. */
-  void age() {
-    for (int i = 0; i < 100; i++) {
-      run(new ClientWrite("large", "x".repeat(30_000)));
-    }
-    cluster.config().nodes().forEach(node -> run(new CompactLog(node)));
-    run(new RestartNode(Objects.requireNonNull(state().service().leader()), 0));
-    requireReplicas("the restart", cluster.config().nodes(), cluster.config().nodes().size());
-  }
-
-  ConsoleState state() {
-    return store.latest();
-  }
-
-  /** Returns whether the fault was injected. */
-  boolean inject(Command fault) {
-    boolean isInjected =
-        CommandService.checkWithAllRights(fault, state()).isAllowed()
-            && !(run(fault) instanceof Outcome.Fail);
-    if (isInjected) {
-      if (fault instanceof WipeDisk || fault instanceof DamageFiles) {
-        spoiled.add(Arguments.of(fault).node());
+  /** If clients are served and a node may fail, this one fails, and they must be served again. */
+  void tryReserve(ToIntFunction<ConsoleState> promise, NodeId victim) {
+    if (cluster.run(new ClientWrite("probe", "1")) instanceof Outcome.Ok
+        && promise.applyAsInt(state()) > 0
+        && operator.give(new KillNode(victim, 0))) {
+      for (int i = 0; i < 5; i++) {
+        cluster.writeKey("a node may fail");
       }
-      story.add("fault: " + ENGLISH.format(CommandText.of(fault).request()));
     }
-    return isInjected;
-  }
-
-  /** Lets elections, alarms and automatic repairs follow a fault. */
-  void letTimePass(long ms) {
-    long until = state().nowMicros() + 1_000 * ms;
-    require("time passes", () -> state().nowMicros() > until);
   }
 
   void followToEnd() {
+    PlanStep last = null;
     for (int taken = 0; taken < MAX_STEPS; taken++) {
-      PlanStep step = awaitAction();
+      PlanStep step = awaitAction(last);
       if (step == null) {
         requireHealth();
         return;
       }
+      cluster.note("step: " + describe(step));
       if (step.name().key() == PlanMsg.NEW_CLUSTER) {
-        story.add("step: " + describe(step));
-        require("no copy is left", () -> spoiled.containsAll(cluster.config().nodes()));
+        cluster.require(
+            "no copy is left", () -> operator.spoiled.containsAll(state().members().voters()));
         return;
       }
-      take(step);
+      if (take(step)) {
+        checkPromises(step);
+      }
+      last = step;
     }
-    throw failure("the plan does not end");
+    throw cluster.failure("the plan does not end");
   }
 
-  /** Null once the plan is empty. */
-  private @Nullable PlanStep awaitAction() {
+  /** Null once the plan is empty. The console sees the effect of an engine's own tools late. */
+  private @Nullable PlanStep awaitAction(@Nullable PlanStep last) {
     AtomicReference<List<PlanStep>> seen = new AtomicReference<>(List.of());
-    require(
-        "waiting helps",
+    cluster.require(
+        "waiting helps, and the last step does not return",
         () -> {
           List<PlanStep> steps = seen.updateAndGet(_ -> adviser.apply(state()));
-          steps.forEach(PlanFollower::describe);
+          steps.forEach(ProbedCluster::describe);
           return steps.isEmpty()
-              || isAction(steps.getFirst())
+              || (isAction(steps.getFirst()) && !isRepeated(steps.getFirst(), last))
               || isAfterAnnouncedLoss(steps.getFirst());
         });
     return Objects.requireNonNull(seen.get()).stream()
@@ -144,8 +106,19 @@ final class PlanFollower implements AutoCloseable {
         .orElse(null);
   }
 
+  private static boolean isRepeated(PlanStep step, @Nullable PlanStep last) {
+    return last != null && step.name().equals(last.name()) && step.benefit().equals(last.benefit());
+  }
+
   private static boolean isAction(PlanStep step) {
-    return step.command() != null || step.losesData();
+    return step.command() != null
+        || step.losesData()
+        || !step.terminalLines().isEmpty()
+        || isToDelete(step);
+  }
+
+  private static boolean isToDelete(PlanStep step) {
+    return step.benefit().equals(AlarmKind.STORE_FULL.guidance());
   }
 
   /** Only a loss that a step has announced may leave a finding. */
@@ -153,63 +126,77 @@ final class PlanFollower implements AutoCloseable {
     return hasAnnouncedLoss && step.name().key() == PlanMsg.NOTHING_LEFT;
   }
 
-  private void take(PlanStep step) {
-    Command command = step.command();
-    story.add("step: " + describe(step));
+  /** Returns false for a step that was allowed to fail, and did. */
+  private boolean take(PlanStep step) {
     long sinceMicros = state().nowMicros();
-    if (command == null) {
-      step.terminalLines().forEach(this::type);
-    } else if (run(command) instanceof Outcome.Fail refusal) {
-      story.add("refused: " + refusal.detail());
-      if (command instanceof RebuildNode && state().switchesOn().contains(SwitchName.AUTO_REPAIR)) {
-        require("an automatic repair came first", () -> isOvertaken(sinceMicros));
-      } else if (find(PlanMsg.MAY_RETURN, step.benefit()).isEmpty()) {
-        throw failure("the step is possible");
-      }
-      return;
+    if (carryOut(step)) {
+      return true;
+    }
+    if (step.command() instanceof RebuildNode
+        && state().switchesOn().contains(SwitchName.AUTO_REPAIR)) {
+      cluster.require("an automatic repair came first", () -> isOvertaken(sinceMicros));
+    } else if (find(PlanMsg.MAY_RETURN, step.benefit()).isEmpty()) {
+      throw cluster.failure("the step is possible");
+    }
+    return false;
+  }
+
+  private boolean carryOut(PlanStep step) {
+    Command command = step.command();
+    if (isToDelete(step)) {
+      return operator.deleteKeys();
+    }
+    if (command == null || (!step.terminalLines().isEmpty() && random.nextBoolean())) {
+      // The refusal of a line that loses data says to add this.
+      String consent = command instanceof RecoverQuorum ? " --yes" : "";
+      return cluster.paste(step.terminalLines().stream().map(line -> line + consent).toList());
+    }
+    Outcome outcome = cluster.run(command);
+    if (!(outcome instanceof Outcome.Ok)) {
+      cluster.note("  " + outcome);
+    }
+    return !(outcome instanceof Outcome.Fail);
+  }
+
+  private void checkPromises(PlanStep step) {
+    if (step.terminalLines().stream().anyMatch(line -> line.contains("member promote"))) {
+      cluster.require("the learner votes", () -> state().members().learners().isEmpty());
     }
     Text benefit = step.benefit();
     if (Stream.of(CommandMsg.PREVIEW_RECOVER_LOSES, CommandMsg.PREVIEW_RECOVER_MAY_LOSE)
         .anyMatch(loss -> find(loss, benefit).isPresent())) {
-      acknowledged.clear();
+      cluster.acknowledged.clear();
       hasAnnouncedLoss = true;
     }
-    if (step.losesData()
-        || Stream.of(PlanMsg.SERVES, PlanMsg.MAJORITY_SERVES)
-            .anyMatch(promise -> find(promise, benefit).isPresent())) {
-      writeKey("clients are served");
+    if (Stream.of(PlanMsg.SERVES, PlanMsg.MAJORITY_SERVES, EtcdMsg.STEP_DISARM_BRINGS)
+        .anyMatch(promise -> find(promise, benefit).isPresent())) {
+      cluster.writeKey("clients are served");
+    } else if (refusesWrites()) {
+      // A replica can only be probed with a write. The last check covers these promises.
+      return;
+    } else if (step.losesData()) {
+      cluster.writeKey("clients are served");
     }
     for (PlanMsg promise : List.of(PlanMsg.CATCH_UP, PlanMsg.GETS_COPY, PlanMsg.JOINS)) {
       find(promise, benefit)
           .map(text -> nodesIn(text.arguments().getFirst()))
-          .ifPresent(nodes -> requireReplicas(nodes + " catch up", nodes, nodes.size()));
+          .ifPresent(nodes -> cluster.requireReplicas(nodes + " catch up", nodes, nodes.size()));
     }
     find(PlanMsg.MAY_FAIL, benefit)
         .map(text -> (Integer) text.arguments().getFirst())
         .ifPresent(
             spare -> {
-              List<NodeId> nodes = cluster.config().nodes();
-              requireReplicas(spare + " may fail", nodes, nodes.size() / 2 + 1 + spare);
+              List<NodeId> nodes = List.copyOf(state().members().voters());
+              cluster.requireReplicas(spare + " may fail", nodes, nodes.size() / 2 + 1 + spare);
             });
   }
 
-  /** Does what a line with "mv" or "lifeboat member" does. */
-  private void type(String line) {
-    List<String> words = List.of(line.split(" ", -1));
-    if (words.getFirst().equals("mv")) {
-      Path data = Objects.requireNonNull(cluster.config().dataDirectory());
-      File from = data.resolve(words.get(1).replace("$LIFEBOAT_DATA/", "")).toFile();
-      require(line, () -> from.renameTo(new File(from + ".old")));
-      return;
-    }
-    NodeId node = new NodeId(words.get(3));
-    Command command =
-        words.get(2).equals("stop")
-            ? new StopNode(node)
-            : new StartWithFlags(node, words.subList(4, words.size()));
-    if (run(command) instanceof Outcome.Fail refusal) {
-      throw failure(line + " is possible: " + refusal.detail());
-    }
+  /** Whether a full store or a setting that was forced before the quorum was lost does. */
+  private boolean refusesWrites() {
+    return state().quota().isFull()
+        || state().run().deployment().external().isOutOfSpace()
+        || Remedy.allOf(state()).stream()
+            .anyMatch(each -> each.needsQuorum() && each.cause() == Remedy.Cause.DISTURBS_SERVICE);
   }
 
   /** Whether an automatic repair began between the advice and its command. */
@@ -237,89 +224,17 @@ final class PlanFollower implements AutoCloseable {
   }
 
   private void requireHealth() {
-    List<NodeId> nodes = cluster.config().nodes();
-    requireReplicas("all members are back", nodes, nodes.size());
+    List<NodeId> nodes = List.copyOf(state().members().all());
+    cluster.requireReplicas(
+        "all members are back", nodes, Math.max(nodes.size(), cluster.config.size()));
+    cluster.require("all members vote", () -> state().members().learners().isEmpty());
     for (NodeId node : nodes) {
-      for (String key : acknowledged) {
-        require(node + " has " + key, () -> holds(node, key, valueOf(key)));
+      for (String key : cluster.acknowledged) {
+        cluster.require(node + " has " + key, () -> cluster.holds(node, key));
       }
     }
-    require(
+    cluster.require(
         "the replicas agree on the price",
-        () -> nodes.stream().map(node -> read(node, "price")).distinct().count() == 1);
-  }
-
-  /** A new write reaches this many of these nodes. */
-  private void requireReplicas(String claim, List<NodeId> nodes, int count) {
-    String key = writeKey(claim);
-    require(
-        claim,
-        () -> nodes.stream().filter(node -> holds(node, key, valueOf(key))).count() >= count);
-  }
-
-  private String writeKey(String claim) {
-    String key = "key-" + ++keyCount;
-    require(claim, () -> run(new ClientWrite(key, valueOf(key))) instanceof Outcome.Ok);
-    acknowledged.add(key);
-    return key;
-  }
-
-  private static String valueOf(String key) {
-    return "value of " + key + ".";
-  }
-
-  private boolean holds(NodeId node, String key, String value) {
-    return value.equals(read(node, key));
-  }
-
-  private String read(NodeId node, String key) {
-    Outcome outcome = run(new LocalRead(node, key));
-    return outcome instanceof Outcome.Ok
-        ? outcome.detail().replaceFirst(" \\(index .*", "")
-        : "no answer of " + node;
-  }
-
-  private Outcome run(Command command) {
-    Submission submission = cluster.submit(command);
-    Outcome outcome = submission.outcome().toCompletableFuture().join();
-    require(
-        "the outcome is reported",
-        () ->
-            state().commands().stream()
-                .anyMatch(each -> each.id().equals(submission.id()) && each.outcome() != null));
-    return outcome;
-  }
-
-  /** Awaitility would let only one of the clusters wait at a time, and cannot be nested. */
-  private void require(String claim, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    for (long pauseMs = 1; !condition.getAsBoolean(); pauseMs = Math.min(200, 2 * pauseMs)) {
-      if (System.nanoTime() > deadline) {
-        throw failure(claim);
-      }
-      LockSupport.parkNanos(Duration.ofMillis(pauseMs).toNanos());
-    }
-  }
-
-  private AssertionError failure(String claim) {
-    adviser.apply(state()).forEach(step -> story.add("left: " + describe(step)));
-    story.add("status: " + ENGLISH.format(Headline.of(state()).sentence()));
-    return new AssertionError("Not true: " + claim + "\n  " + story());
-  }
-
-  private static String describe(PlanStep step) {
-    return Stream.of(step.name(), step.evidence(), step.benefit())
-        .map(ENGLISH::format)
-        .collect(Collectors.joining(" | "));
-  }
-
-  String story() {
-    return String.join("\n  ", story);
-  }
-
-  @Override
-  public void close() {
-    store.close();
-    cluster.close();
+        () -> nodes.stream().map(node -> cluster.read(node, "price")).distinct().count() == 1);
   }
 }
