@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# For the scripts that follow the runbook. They set $status and $healthy, and the test puts the runbook's e and c first.
+# For the scripts that follow the runbook. They set $status and $healthy, and the test puts the runbook's e, c and p first.
 all() { e --endpoints="$ENDPOINTS" "$@"; }
 url() { printenv "N${1#n}_CLIENT"; }
 on() { e --endpoints="$(url "$1")" "${@:2}"; }

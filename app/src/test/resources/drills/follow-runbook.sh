@@ -1,6 +1,6 @@
-# shellcheck shell=bash disable=SC2009
+# shellcheck shell=bash
 # Follows docs/operating/etcd-runbook.md, and knows nothing but the page.
-state() { ps -A -ww -o stat,args | grep "[d]ata-dir=$LIFEBOAT_DATA/$1" | cut -c1; }
+state() { p | grep " $1$" | cut -c1; }
 quick_flushes() { c "$(url "$1")/metrics" | grep '^etcd_disk_wal_fsync.*"0.128"'; }
 move_leader() { retry all move-leader "$(id_of "$healthy")"; }
 

@@ -25,7 +25,6 @@ class TranslationsTest {
 
   private static final String CHINESE = ".zh.md";
   private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^```sh$.*?^```$");
-  private static final Pattern SHELL_COMMENT = Pattern.compile(" +# .*");
   private static final Pattern PICTURE = Pattern.compile("(?<=/)[\\w.-]+\\.(png|gif)(?=\\))");
 
   static List<Path> translations() throws IOException {
@@ -72,10 +71,10 @@ class TranslationsTest {
   }
 
   @Test
-  void noticesChangedCommandButNotItsComment() {
-    String original = "```sh\ne defrag    # one at a time\n```\n";
+  void noticesChangedCommandButNotItsLineEnds() {
+    String original = "```sh\ne defrag\n```\n";
 
-    assertThat(commands("```sh\r\ne defrag  # 逐个\r\n```\r\n")).isEqualTo(commands(original));
+    assertThat(commands("```sh\r\ne defrag\r\n```\r\n")).isEqualTo(commands(original));
     assertThat(commands(original.replace("defrag", "compact"))).isNotEqualTo(commands(original));
   }
 
@@ -104,10 +103,7 @@ class TranslationsTest {
   }
 
   private static List<String> commands(String text) {
-    return find(SHELL_BLOCK, text).stream()
-        .flatMap(String::lines)
-        .map(line -> SHELL_COMMENT.matcher(line).replaceFirst(""))
-        .toList();
+    return find(SHELL_BLOCK, text).stream().flatMap(String::lines).toList();
   }
 
   private static List<String> find(Pattern pattern, String text) {

@@ -113,9 +113,9 @@ public record JoinLine(String host, int port, String fingerprint, String secret)
     return address() + "/" + group(fingerprint) + "/" + group(secret);
   }
 
-  /** What a trainee types. */
+  /** What a trainee types. zsh would take the brackets of an IPv6 address for a pattern. */
   public String command() {
-    return "lifeboat join " + text();
+    return "lifeboat join " + (host.contains(":") ? '"' + text() + '"' : text());
   }
 
   private static String group(String code) {

@@ -22,8 +22,21 @@ public record ShellEnvironment(
     List<String> removedPrefixes,
     List<Path> folders,
     List<Text> advice) {
+  /** curl sends even a request for this address to a proxy, unless {@code no_proxy} names it. */
+  public static final String LOOPBACK = "127.0.0.1";
+
   static final ShellEnvironment EMBEDDED =
       new ShellEnvironment(Map.of(), List.of(), List.of(), List.of(Text.of(ShellMsg.TOOLS)));
+
+  /** The user's {@code no_proxy} with the nodes' address. curl knows "*" only as the whole list. */
+  public static String noProxy(Map<String, String> inherited) {
+    String lower = inherited.getOrDefault("no_proxy", "");
+    String own = lower.isEmpty() ? inherited.getOrDefault("NO_PROXY", "") : lower;
+    if (own.equals("*") || List.of(own.split(",", -1)).contains(LOOPBACK)) {
+      return own;
+    }
+    return own.isEmpty() ? LOOPBACK : own + "," + LOOPBACK;
+  }
 
   public ShellEnvironment withVariable(String name, String value) {
     Map<String, String> all = new LinkedHashMap<>(variables);

@@ -23,16 +23,20 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a terminal or Prometheus needs to reach an etcd cluster. */
 public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
-  private static final String ETCDCTL_ENDPOINTS = "ETCDCTL_ENDPOINTS";
+  private static final String OF_ETCDCTL = "ETCDCTL_";
+
+  /** The variables that etcdctl also reads, with its prefix. */
+  private static final List<String> FLAGS = List.of("ENDPOINTS", "CACERT", "CERT", "KEY");
 
   private static final Pattern CALL =
-      Pattern.compile("\\b(etcdctl(?= --endpoints)|curl -s(?= [$<]))");
-  private static final String TLS_FLAGS = " --cacert $CACERT --cert $CERT --key $KEY";
+      Pattern.compile("\\b(etcdctl(?= --endpoints)|curl -s(?= ([$<]|--noproxy)))");
+  private static final String TLS_FLAGS = " --cacert \"$CACERT\" --cert \"$CERT\" --key \"$KEY\"";
 
   /** The shells differ in how they set a variable. */
   public enum Shell {
@@ -48,8 +52,9 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
     String unset(String name) {
       return switch (this) {
         case SH -> "unset " + name;
-        case FISH -> "set -e " + name;
-        case POWERSHELL -> "$env:" + name + " = $null";
+        // Erasing a universal variable would change the user's other shells, so this hides it.
+        case FISH -> "set -gu " + name;
+        case POWERSHELL -> "$%1$s = $env:%1$s = $null".formatted(name);
         case CMD -> set(name, "");
       };
     }
@@ -59,7 +64,8 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
         case SH -> "export " + name + "=" + EtcdctlCommands.quote(value);
         case FISH ->
             "set -gx " + name + " '" + value.replace("\\", "\\\\").replace("'", "\\'") + "'";
-        case POWERSHELL -> "$env:" + name + " = " + asciiLiteral(value);
+        // The plain variable lets the printed commands work without "env:".
+        case POWERSHELL -> "$%1$s = $env:%1$s = %2$s".formatted(name, asciiLiteral(value));
         case CMD -> "set \"" + name + "=" + value + "\"";
       };
     }
@@ -94,23 +100,40 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
 
   /** The endpoints, the cluster's directory, and the URLs of all nodes that can become members. */
   public List<String> lines(Shell shell) {
-    List<String> lines =
-        linesAfter(shell.set(ETCDCTL_ENDPOINTS, join(",", MemberSettings::clientUrl)), shell);
-    credentials().forEach((name, file) -> lines.add(shell.set("ETCDCTL_" + name, file)));
-    return lines;
+    Map<String, String> variables = variables();
+    FLAGS.stream()
+        .filter(variables::containsKey)
+        .forEach(name -> variables.put(OF_ETCDCTL + name, variables.get(name)));
+    return linesFor(variables, shell);
   }
 
   /**
    * The same without a variable that etcdctl reads, next to which it refuses {@code --endpoints}.
    */
   public List<String> plainLines(Shell shell) {
-    return linesAfter(shell.unset(ETCDCTL_ENDPOINTS), shell);
+    return linesFor(variables(), shell);
   }
 
-  private List<String> linesAfter(String first, Shell shell) {
-    List<String> lines = new ArrayList<>(List.of(first));
-    variables().forEach((name, value) -> lines.add(shell.set(name, value)));
+  /** Lets a terminal with these variables reach the members without its proxy. */
+  public static String proxyLine(Shell shell, Map<String, String> inherited) {
+    return shell.set("no_proxy", ShellEnvironment.noProxy(inherited));
+  }
+
+  private static List<String> linesFor(Map<String, String> variables, Shell shell) {
+    List<String> lines = new ArrayList<>();
+    variables.forEach((name, value) -> lines.add(shell.set(name, value)));
+    staleNextTo(variables).map(shell::unset).forEach(lines::add);
     return lines;
+  }
+
+  /** What a terminal may have kept from another cluster, or from the other form of these lines. */
+  private static Stream<String> staleNextTo(Map<String, String> variables) {
+    return Stream.concat(
+            FLAGS.stream().flatMap(name -> Stream.of(name, OF_ETCDCTL + name)),
+            IntStream.rangeClosed(1, NodeId.MAX_NUMBER)
+                .boxed()
+                .flatMap(number -> Stream.of("N" + number + "_CLIENT", "N" + number + "_PEER")))
+        .filter(name -> !variables.containsKey(name));
   }
 
   private Map<String, String> variables() {
@@ -129,9 +152,13 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
 
   ShellEnvironment forShell() {
     Text tools = Text.of(EtcdMsg.SHELL_TOOLS);
+    Map<String, String> variables = variables();
+    staleNextTo(variables())
+        .filter(name -> !name.startsWith(OF_ETCDCTL))
+        .forEach(name -> variables.put(name, ""));
     return new ShellEnvironment(
-        variables(),
-        List.of("ETCDCTL_"),
+        variables,
+        List.of(OF_ETCDCTL),
         toolFolders(
             System.getProperty(EngineKind.ETCD_PATH),
             System.getProperty(EngineKind.NEW_ETCD_PATH),

@@ -90,6 +90,9 @@ public final class EtcdCommands {
               ? environment.scrapeConfiguration().lines().toList()
               : plain ? environment.plainLines(shell) : environment.lines(shell);
       lines.forEach(terminal.out()::println);
+      if (!prometheus) {
+        terminal.out().println(EtcdEnvironment.proxyLine(shell, System.getenv()));
+      }
       return ExitCode.HOLDS;
     }
   }

@@ -1,5 +1,7 @@
 package io.lifeboat.console.cli.shell;
 
+import static io.lifeboat.console.application.engine.ShellEnvironment.LOOPBACK;
+
 import io.lifeboat.console.application.engine.ShellEnvironment;
 import io.lifeboat.console.cli.common.ShellQuoter;
 import java.io.File;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Makes a shell read the user's startup files, and then apply the drill's environment again. Those
- * files may reset the PATH, or point the tools at a real cluster.
+ * files may reset the PATH or no_proxy, or point the tools at a real cluster.
  *
  * @param folder takes the drill's own startup files
  * @param mark precedes the prompt
@@ -29,6 +31,7 @@ record ShellStartup(Path folder, ShellEnvironment environment, String mark) {
         .keySet()
         .removeIf(name -> environment.removedPrefixes().stream().anyMatch(name::startsWith));
     variables.putAll(environment.variables());
+    variables.put("no_proxy", ShellEnvironment.noProxy(variables));
     // Windows spells it "Path".
     String path =
         variables.keySet().stream()
@@ -112,6 +115,10 @@ record ShellStartup(Path folder, ShellEnvironment environment, String mark) {
   private String exports() {
     StringJoiner lines = new StringJoiner("\n");
     lines.add("export PATH=" + ShellQuoter.quote(environment.pathPrefix()) + "\"$PATH\"");
+    lines.add(
+        "[ \"${no_proxy-}\" = '*' ] || export no_proxy=\""
+            + LOOPBACK
+            + ",${no_proxy-},${NO_PROXY-}\"");
     for (String prefix : environment.removedPrefixes()) {
       lines.add(
           "eval \"$(command -p env | command -p sed -n 's/^\\(%s[A-Z0-9_]*\\)=.*/unset \\1/p')\""
@@ -139,6 +146,8 @@ record ShellStartup(Path folder, ShellEnvironment environment, String mark) {
         .variables()
         .forEach((name, value) -> lines.add("set -gx " + name + " " + forFish(value)));
     lines.add("set -gx PATH " + forFish(environment.pathPrefix()) + "\"$PATH\"");
+    lines.add(
+        "test \"$no_proxy\" = '*'; or set -gx no_proxy \"" + LOOPBACK + ",$no_proxy,$NO_PROXY\"");
     lines.add("functions -q fish_prompt; and functions -c fish_prompt _lifeboat_prompt");
     lines.add(
         "function fish_prompt; printf '%s %s' "
@@ -165,6 +174,7 @@ record ShellStartup(Path folder, ShellEnvironment environment, String mark) {
             (name, value) ->
                 lines.add("$%1$s = $env:%1$s = %2$s".formatted(name, forPowerShell(value))));
     lines.add("$env:PATH = " + forPowerShell(environment.pathPrefix()) + " + $env:PATH");
+    lines.add("if ($env:no_proxy -ne '*') { $env:no_proxy = \"" + LOOPBACK + ",$env:no_proxy\" }");
     // In Windows PowerShell, "curl" is another command.
     lines.add("if (Test-Path Alias:curl) { Remove-Item Alias:curl -Force }");
     lines.add("$LifeboatPrompt = $function:prompt");

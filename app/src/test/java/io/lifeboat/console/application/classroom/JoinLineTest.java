@@ -79,6 +79,14 @@ class JoinLineTest {
     assertThat(JoinLine.parse(line.command())).contains(line);
   }
 
+  @Test
+  void commandQuotesBracketsOfIpv6Address() {
+    JoinLine line = LINE.at("2001:db8::1", 7420);
+
+    assertThat(line.command()).isEqualTo("lifeboat join \"" + line.text() + "\"");
+    assertThat(JoinLine.parse(line.command())).contains(line);
+  }
+
   @Property(tries = 500)
   void acceptsOnlyWhatItWouldWrite(@ForAll String anything) {
     JoinLine.parse(anything)

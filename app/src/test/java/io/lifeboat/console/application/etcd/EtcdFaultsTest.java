@@ -28,6 +28,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -112,7 +113,7 @@ class EtcdFaultsTest {
 
       await().atMost(Duration.ofMinutes(1)).until(() -> !samples.isEmpty());
       Fact.OutputSampled sample = samples.element();
-      assertThat(sample.command()).isEqualTo("ls $LIFEBOAT_DATA/n2/member/wal");
+      assertThat(sample.command()).isEqualTo("ls \"$LIFEBOAT_DATA/n2/member/wal\"");
       assertThat(etcd.type(sample.command()).lines()).isEqualTo(sample.lines());
       etcd.type("ETCDCTL_ENDPOINTS=$N2_CLIENT etcdctl put a 1");
 
@@ -199,7 +200,16 @@ class EtcdFaultsTest {
       assertThat(etcd.attempt("etcdctl --command-timeout=1s get a").code()).isNotZero();
       assertThat(etcd.state().faults()).hasSize(1);
 
-      etcd.type(sign + " -extfile member.ext; etcdctl snapshot save backup.db");
+      // The openssl of macOS signs with SHA-1 unless it is told otherwise.
+      for (String digest : List.of("-sha1", "-sha224")) {
+        etcd.type(sign + " -extfile member.ext " + digest);
+        await()
+            .during(Duration.ofSeconds(5))
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> etcd.state().faults().size() == 1);
+      }
+
+      etcd.type(sign + " -extfile member.ext -sha256; etcdctl snapshot save backup.db");
       etcd.awaitState(state -> state.faults().isEmpty());
       etcd.awaitWrites(5);
     }

@@ -14,10 +14,16 @@ import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.wording.PastedLines;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class EtcdRequestsTest {
   private static final NodeId N2 = NodeId.of(2);
@@ -69,9 +75,9 @@ class EtcdRequestsTest {
             "export LIFEBOAT_DATA='/tmp/it'\\''s here'",
             "export N4_PEER=http://127.0.0.1:20014");
     assertThat(environment.lines(EtcdEnvironment.Shell.POWERSHELL))
-        .contains("$env:LIFEBOAT_DATA = '/tmp/it''s here'");
+        .contains("$LIFEBOAT_DATA = $env:LIFEBOAT_DATA = '/tmp/it''s here'");
     assertThat(EtcdEnvironment.Shell.POWERSHELL.set("A", "/李娜/a"))
-        .isEqualTo("$env:A = '/' + [char]0x674e + [char]0x5a1c + '/a'");
+        .isEqualTo("$A = $env:A = '/' + [char]0x674e + [char]0x5a1c + '/a'");
     assertThat(environment.scrapeConfiguration())
         .contains("job_name: lifeboat-etcd", "'127.0.0.1:20003'")
         .doesNotContain("20004");
@@ -83,6 +89,83 @@ class EtcdRequestsTest {
         .contains("unset ETCDCTL_ENDPOINTS", "export N4_PEER=http://127.0.0.1:20014")
         .anyMatch(line -> line.startsWith("export ENDPOINTS=http://127.0.0.1:20001,"))
         .noneMatch(line -> line.startsWith("export ETCD"));
+  }
+
+  /** Two nodes more, and TLS. */
+  private static EtcdEnvironment largerClusterWithTls() {
+    List<MemberSettings> nodes =
+        IntStream.rangeClosed(1, 6)
+            .mapToObj(
+                i ->
+                    new MemberSettings(
+                        NodeId.of(i),
+                        null,
+                        "https://client" + i,
+                        "http://peer" + i,
+                        "n" + i,
+                        List.of()))
+            .toList();
+    return new EtcdEnvironment(new Fact.MembersSetUp("3.4.23", "/old", nodes), List.of(N2));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void environmentLeavesNothingOfAnEarlierOne(EtcdEnvironment.Shell shell) {
+    EtcdEnvironment earlier = largerClusterWithTls();
+    EtcdEnvironment now = EtcdEnvironment.of(STATE).orElseThrow();
+
+    assertThat(List.of(now.lines(shell), now.plainLines(shell), earlier.plainLines(shell)))
+        .allSatisfy(lines -> assertThat(namesIn(lines)).isEqualTo(namesIn(earlier.lines(shell))));
+    assertThat(now.lines(shell)).contains(shell.unset("CERT"), shell.unset("N6_PEER"));
+    assertThat(earlier.plainLines(shell))
+        .contains(shell.unset("ETCDCTL_CERT"))
+        .doesNotContain(shell.unset("CERT"));
+  }
+
+  private static List<String> namesIn(List<String> lines) {
+    return lines.stream()
+        .map(line -> line.replaceFirst(".*?([A-Z]\\w+).*", "$1"))
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void drillShellHidesCertificatesOfAnEarlierCluster() {
+    assertThat(EtcdEnvironment.of(STATE).orElseThrow().forShell().variables())
+        .containsEntry("CERT", "")
+        .doesNotContainKey("ETCDCTL_CERT");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''          | '' | 127.0.0.1
+          a,b         | c  | a,b,127.0.0.1
+          ''          | c  | c,127.0.0.1
+          127.0.0.1,a | '' | 127.0.0.1,a
+          127.0.0.10  | '' | 127.0.0.10,127.0.0.1
+          *           | '' | *
+          """)
+  void noProxyGainsTheMembersAndKeepsUsersEntries(String lower, String upper, String expected) {
+    EtcdEnvironment.Shell shell = EtcdEnvironment.Shell.SH;
+
+    assertThat(EtcdEnvironment.proxyLine(shell, Map.of("no_proxy", lower, "NO_PROXY", upper)))
+        .isEqualTo(shell.set("no_proxy", expected));
+  }
+
+  @Test
+  void modelAnswersGetQuotedFlagsForTls() {
+    List<String> calls =
+        BuiltInDrills.WITH_ETCD.stream()
+            .flatMap(name -> BuiltInDrills.load(name).solution().stream())
+            .filter(line -> line.matches("(curl|etcdctl) .*"))
+            .toList();
+    List<String> withTls = largerClusterWithTls().withCredentials(calls);
+
+    assertThat(withTls).isNotEmpty().allMatch(line -> line.contains(" --key \"$KEY\" "));
+    assertThat(PastedLines.mistakesIn(withTls)).isEmpty();
   }
 
   @Test

@@ -18,6 +18,7 @@ import io.lifeboat.console.application.state.timeline.LeadershipSpan;
 import io.lifeboat.console.application.state.timeline.TimelineReducer;
 import io.lifeboat.console.application.state.timeline.TimelineState;
 import io.lifeboat.console.cli.CommandRun;
+import io.lifeboat.console.wording.PastedLines;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBucket;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.net.Socket;
@@ -235,6 +236,7 @@ class HttpGatewayTest {
     }
     assertThat(sent).isEmpty();
     assertThat(Programs.curl(http.curlLine().orElseThrow()).status()).isEqualTo(204);
+    assertThat(PastedLines.mistakesIn(http.curlLine().stream().toList())).isEmpty();
   }
 
   @Test

@@ -121,7 +121,7 @@ class ShellDrillTest {
         """);
 
     assertThat(process.waitFor()).as(output()).isZero();
-    assertThat(output()).containsSubsequence("TASK", "Tasks", "Passed, ", "The rule", "<n3-id>");
+    assertThat(output()).containsSubsequence("TASK", "Tasks", "Passed, ", "The rule", "N3_ID");
     Path recording = Path.of(printed("Recording: "));
     assertThat(output()).contains(CommandRun.of("score", recording.toString()).output());
     assertThat(DrillHistory.in(recording.getParent().getParent()).load().done())

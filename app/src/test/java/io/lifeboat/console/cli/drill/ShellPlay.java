@@ -35,7 +35,7 @@ record ShellPlay(
   /** The runbook's own functions, and its commands for certificates. */
   static String runbookFunctions() throws IOException {
     String page = Files.readString(Path.of("../docs/operating/etcd-runbook.md"));
-    int renewal = page.indexOf("cd $LIFEBOAT_DATA/pki");
+    int renewal = page.indexOf("cd \"$LIFEBOAT_DATA/pki\"");
     return page.substring(page.indexOf("e() {"), page.indexOf("lifeboat task ack"))
         + "renew_certificates() {\n"
         + page.substring(renewal, page.indexOf("```", renewal))

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -34,7 +35,8 @@ class ShellStartupTest {
     Programs.assumeInstalled("setsid");
     Files.createDirectories(home.resolve(file).getParent());
     Files.writeString(
-        home.resolve(file), "export PATH=/usr/bin:/bin OWN=read TOOL_HOST=real ENDPOINTS=real\n");
+        home.resolve(file),
+        "export PATH=/usr/bin:/bin OWN=read TOOL_HOST=real ENDPOINTS=real no_proxy=own.example\n");
     Path folder = Files.createDirectory(home.resolve("Ada's $folder"));
     ProcessBuilder builder = new ProcessBuilder().redirectErrorStream(true);
     builder.environment().keySet().retainAll(Set.of("PATH"));
@@ -64,6 +66,20 @@ class ShellStartupTest {
 
     assertThat(process.inputReader().readAllAsString())
         .contains("OWN=read", "ENDPOINTS=a b", "PATH=" + folder + ":/usr/bin", "(drill) ")
+        .containsPattern("no_proxy=127.0.0.1,own.example")
         .doesNotContain("TOOL_", "(drill) (drill)");
+  }
+
+  /** A shell that gets its commands on standard input reads no startup file. */
+  @Test
+  void everyShellInheritsNoProxyForTheNodes() throws Exception {
+    ProcessBuilder builder = new ProcessBuilder();
+    builder.environment().put("no_proxy", "own.example");
+
+    new ShellStartup(
+            home, new ShellEnvironment(Map.of(), List.of(), List.of(), List.of()), "(drill)")
+        .configure(builder, false);
+
+    assertThat(builder.environment()).containsEntry("no_proxy", "own.example,127.0.0.1");
   }
 }

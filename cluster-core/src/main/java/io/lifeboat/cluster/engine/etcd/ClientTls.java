@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -50,6 +51,10 @@ final class ClientTls implements ExternalCluster.Certificates {
   private static final DateTimeFormatter OPENSSL_TIME =
       DateTimeFormatter.ofPattern("MMM ppd HH:mm:ss yyyy 'GMT'", Locale.US)
           .withZone(ZoneOffset.UTC);
+
+  /** The signatures that etcdctl accepts. Java also takes SHA-1, SHA-224 and SHA-3. */
+  private static final Pattern SIGNATURES =
+      Pattern.compile("SHA(256|384|512)with(ECDSA|RSA)|Ed25519");
 
   private final IdentityFiles files;
   private final OutputSampler outputs;
@@ -143,8 +148,15 @@ final class ClientTls implements ExternalCluster.Certificates {
       socket.setSSLParameters(parameters);
       socket.setSoTimeout(HANDSHAKE_MS);
       socket.startHandshake();
-      accepted.put(node, socket.getSession().getPeerCertificates()[0]);
+      Certificate[] chain = socket.getSession().getPeerCertificates();
       socket.getSession().invalidate();
+      for (Certificate each : chain) {
+        String signature = ((X509Certificate) each).getSigAlgName();
+        if (!SIGNATURES.matcher(signature).matches()) {
+          throw new SSLException("etcdctl refuses " + signature);
+        }
+      }
+      accepted.put(node, chain[0]);
       refused.remove(node);
     } catch (IOException e) {
       LOG.debug("No handshake with {}: {}", node, e.toString());
@@ -170,7 +182,8 @@ final class ClientTls implements ExternalCluster.Certificates {
                 outputs.offer(
                     node,
                     TroubleSign.EXPIRED_CERTIFICATE,
-                    "openssl x509 -noout -enddate -in $LIFEBOAT_DATA/pki/" + node + ".crt",
+                    "openssl x509 -noout -enddate -in "
+                        + OutputSampler.pathOf("pki/" + node + ".crt"),
                     () -> List.of("notAfter=" + OPENSSL_TIME.format(end))));
   }
 

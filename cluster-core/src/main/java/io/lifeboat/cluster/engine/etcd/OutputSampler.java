@@ -57,7 +57,7 @@ final class OutputSampler {
 
   OutputSampler(FactSink facts, boolean hasTls) {
     this.facts = facts;
-    this.tlsFlags = hasTls ? " --cacert $CACERT --cert $CERT --key $KEY" : "";
+    this.tlsFlags = hasTls ? " --cacert \"$CACERT\" --cert \"$CERT\" --key \"$KEY\"" : "";
   }
 
   void offer(NodeId node, TroubleSign sign, String command, Output output) {
@@ -87,7 +87,7 @@ final class OutputSampler {
             offer(
                 node,
                 sign,
-                "grep '" + text + "' $LIFEBOAT_DATA/" + node + ".log | tail -1",
+                "grep '" + text + "' " + pathOf(node + ".log") + " | tail -1",
                 () -> List.of(line));
           }
         });
@@ -117,7 +117,7 @@ final class OutputSampler {
     offer(
         node,
         sign,
-        "curl -s" + tlsFlags + " " + urlOf(node) + "/metrics | grep -E '" + pattern + "'",
+        curl(node) + " | grep -E '" + pattern + "'",
         () -> page.lines().filter(Pattern.compile(pattern).asPredicate()).toList());
   }
 
@@ -125,13 +125,7 @@ final class OutputSampler {
     offer(
         node,
         TroubleSign.NO_ANSWER,
-        "curl -s"
-            + tlsFlags
-            + " -m "
-            + afterMs / 1_000
-            + " "
-            + urlOf(node)
-            + "/metrics || echo no answer",
+        curl(node) + " -m " + afterMs / 1_000 + " || echo no answer",
         () -> List.of("no answer"));
   }
 
@@ -173,7 +167,7 @@ final class OutputSampler {
 
   /** A member that runs may not have created the folder yet, but never creates it without a log. */
   void sampleFiles(NodeId node, Path directory, boolean hasEnded) {
-    String typed = "$LIFEBOAT_DATA/" + directory.getFileName() + "/member/wal";
+    String typed = pathOf(directory.getFileName() + "/member/wal");
     String[] names = directory.resolve("member/wal").toFile().list();
     if (names == null && hasEnded) {
       offer(
@@ -206,6 +200,15 @@ final class OutputSampler {
 
   private String etcdctl(NodeId node) {
     return "etcdctl" + tlsFlags + " --endpoints=" + urlOf(node) + " ";
+  }
+
+  private String curl(NodeId node) {
+    return "curl -s" + tlsFlags + " --noproxy " + EtcdPorts.HOST + " " + urlOf(node) + "/metrics";
+  }
+
+  /** A file of the cluster, whose directory may have a space in its name. */
+  static String pathOf(String file) {
+    return "\"$LIFEBOAT_DATA/" + file + "\"";
   }
 
   private static String urlOf(NodeId node) {

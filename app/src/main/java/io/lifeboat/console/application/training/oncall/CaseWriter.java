@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class CaseWriter {
 
-  private static final Pattern NODE = Pattern.compile("(\\bn(?=[1-9]\\b)|\\$N(?=[1-9]_))([1-9])");
+  private static final Pattern NODE = Pattern.compile("(\\bn(?=[1-9]\\b)|\\bN(?=[1-9]_))([1-9])");
   private static final int MAX_DELAY_MS = 12_000;
 
   /** A shell opens only with the page. */

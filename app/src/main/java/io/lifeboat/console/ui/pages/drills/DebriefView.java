@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -74,6 +75,7 @@ public final class DebriefView extends BorderPane {
   private final VBox tasks = Boxes.column("drill-tasks");
   private final VBox effects = Boxes.column("drill-tasks");
   private final TextArea solution = new TextArea();
+  private final BorderPane solutionTab = new BorderPane(solution);
   private final TabGroup details = new TabGroup("debrief");
   private final ScrollPane incidentTab = wrapInScrollPane(incident);
   private final VBox evidence = Boxes.column("lesson");
@@ -146,7 +148,10 @@ public final class DebriefView extends BorderPane {
     solution.setEditable(false);
     solution.setWrapText(true);
     solution.getStyleClass().add("command-line");
-    solution.accessibleTextProperty().bind(i18n.bind(DrillMsg.COMMANDS_ABOUT));
+    Label about = Labels.bound(i18n.bind(DrillMsg.COMMANDS_ABOUT), "muted");
+    about.setPadding(new Insets(6, 10, 6, 10));
+    solution.accessibleTextProperty().bind(about.textProperty());
+    solutionTab.setTop(about);
     details.setMinHeight(0);
     VBox.setVgrow(details, Priority.ALWAYS);
     content = new VBox(head, details);
@@ -272,8 +277,8 @@ public final class DebriefView extends BorderPane {
   }
 
   private void showSolution(List<String> lines) {
-    solution.setText("# " + i18n.text(DrillMsg.COMMANDS_ABOUT) + "\n" + String.join("\n", lines));
-    setTab(SOLUTION, DrillMsg.TAB_COMMANDS, solution, !lines.isEmpty());
+    solution.setText(String.join("\n", lines));
+    setTab(SOLUTION, DrillMsg.TAB_COMMANDS, solutionTab, !lines.isEmpty());
   }
 
   private void showIncident(Drill drill) {

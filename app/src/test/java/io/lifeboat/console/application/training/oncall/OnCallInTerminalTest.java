@@ -77,8 +77,12 @@ class OnCallInTerminalTest {
   @Test
   void solutionNamesSameMemberInVariables() {
     for (long seed = 0; seed < 10; seed++) {
-      assertThat(CaseWriter.write(BuiltInDrills.load("etcd-already-bootstrapped"), seed).solution())
-          .anyMatch(line -> line.matches(".* add n(\\d) --peer-urls=\\$N\\1_PEER"));
+      assertThat(
+              String.join(
+                  "\n",
+                  CaseWriter.write(BuiltInDrills.load("etcd-already-bootstrapped"), seed)
+                      .solution()))
+          .containsPattern("remove N(\\d)_ID\n.* add n\\1 --peer-urls=\\$N\\1_PEER");
     }
   }
 
