@@ -33,9 +33,10 @@ if "%~1"=="check" set PURPOSE="@%BUILT%\window.args"
 if "%~1"=="policy" set PURPOSE="@%BUILT%\window.args"
 call :replays %*
 if not errorlevel 1 set PURPOSE="@%BUILT%\replay.args"
-if exist "%BUILT%\start.aot" set CACHE="-XX:AOTCache=%BUILT%\start.aot" "-Xlog:aot*=off" "-Xlog:cds*=off"
+if exist "%BUILT%\start.aot" set CACHE="-XX:AOTCache=%BUILT%\start.aot" -XX:+VerifySharedSpaces "-Xlog:aot*=off" "-Xlog:cds*=off"
 "%JAVA_HOME%\bin\java.exe" %CACHE% "@%BUILT%\lifeboat.args" %PURPOSE% "-Dlifeboat.launcher=%ROOT%." %JAVAFX_FLAGS% %LIFEBOAT_JAVA_OPTS% io.lifeboat.console.Launcher %*
 set "CODE=%ERRORLEVEL%"
+if "%CODE%"=="1" if defined CACHE call :check_cache
 rem The cache is made on JavaFX's headless platform, which the JavaFX in a JDK 25 lacks.
 if defined WINDOW if not defined JAVAFX_FLAGS if not exist "%BUILT%\start.tried" start "Lifeboat prepares quick starts" /min /low cmd /c call "%SELF%" --make-start-cache
 
@@ -98,6 +99,15 @@ if /i "%~x1"==".lifeboat" exit /b 0
 if /i "%~1"=="open" if /i "%~x2"==".lifeboat" exit /b 0
 exit /b 1
 
+:check_cache
+rem Java leaves a damaged cache aside, unless the damage is in its last part: then it does not start.
+rem The command is not repeated, because it may have run and failed for another reason.
+"%JAVA_HOME%\bin\java.exe" %CACHE% "@%BUILT%\lifeboat.args" %PURPOSE% -version > nul 2>&1 < nul
+if "%ERRORLEVEL%"=="0" exit /b 0
+del /f /q "%BUILT%\start.aot" "%BUILT%\start.tried" 2> nul
+echo lifeboat: Java did not start with the start cache, so it was deleted; try again 1>&2
+exit /b 0
+
 :cache
 rem What a first run learns of its classes makes the next starts quick (JEP 483, 514); without it all works, slower.
 rem It runs after the first window has closed, because it would take a core from the cluster.
@@ -111,13 +121,14 @@ exit /b 0
 
 :built
 rem Is everything there, and no source newer than the last build? PowerShell compares the times.
+rem The arguments of a build name its jars by their full paths, so it holds only for the folder in its file "root".
 if not exist "%STATE%\built" exit /b 1
 set "NAME="
 set /p NAME=< "%STATE%\built"
 if not defined NAME exit /b 1
 set "BUILT=%STATE%\%NAME%"
 if not exist "%BUILT%\lifeboat.args" exit /b 1
-powershell -NoProfile -Command "$t = (Get-Item -LiteralPath ($env:STATE + '\built')).LastWriteTimeUtc; Set-Location -LiteralPath $env:ROOT; $n = Get-ChildItem -Recurse -ErrorAction SilentlyContinue pom.xml, .mvn, assets\pom.xml, assets\src, cluster-core\pom.xml, cluster-core\src\main, app\pom.xml, app\src\build, app\src\main, docs\teaching\raft-primer*.md, docs\teaching\*.svg, docs\operating\etcd-runbook*.md | Where-Object { $_.LastWriteTimeUtc -gt $t } | Select-Object -First 1; if ($n) { exit 1 } else { exit 0 }"
+powershell -NoProfile -Command "if ($env:ROOT -ne (Get-Content -Encoding UTF8 -ErrorAction SilentlyContinue -LiteralPath ($env:BUILT + '\root'))) { exit 1 }; $t = (Get-Item -LiteralPath ($env:STATE + '\built')).LastWriteTimeUtc; Set-Location -LiteralPath $env:ROOT; $n = Get-ChildItem -Recurse -ErrorAction SilentlyContinue pom.xml, .mvn, assets\pom.xml, assets\src, cluster-core\pom.xml, cluster-core\src\main, app\pom.xml, app\src\build, app\src\main, docs\teaching\raft-primer*.md, docs\teaching\*.svg, docs\operating\etcd-runbook*.md | Where-Object { $_.LastWriteTimeUtc -gt $t } | Select-Object -First 1; if ($n) { exit 1 } else { exit 0 }"
 exit /b %ERRORLEVEL%
 
 :build
@@ -130,6 +141,7 @@ call mvnw.cmd -B -Dgates=off -Dlauncher=%NAME% process-classes > "%STATE%\build.
 set "CODE=%ERRORLEVEL%"
 popd
 if not "%CODE%"=="0" goto failed
+powershell -NoProfile -Command "Set-Content -Encoding UTF8 -LiteralPath ($env:STATE + '\' + $env:NAME + '\root') -Value $env:ROOT" < nul
 move /y "%STATE%\building" "%STATE%\built" > nul
 rem Folders of older builds go, but for the last one: a console may still run from it.
 for /d %%d in ("%STATE%\build-*") do if /i not "%%d"=="%STATE%\%NAME%" if /i not "%%d"=="%BUILT%" rd /s /q "%%d" 2> nul

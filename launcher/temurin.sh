@@ -208,6 +208,7 @@ move_into_cache() { # by one rename, which fails if another launcher was faster.
   if [ -e "$jdks/$jdk_name" ] && [ -z "$(cached_temurin)" ]; then
     mv "$jdks/$jdk_name" "$staging/damaged"
   fi
+  sync 2>/dev/null || true # after a power cut, the name must not stand for files that never reached the disk
   mv "$unpacked" "$staging/$jdk_name" && mv -f "$staging/$jdk_name" "$jdks/"
 }
 

@@ -55,9 +55,11 @@ class LauncherScriptTest {
         jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\nJAVA_RUNTIME_VERSION=\"a\"\n");
     script(root.resolve("mvnw"), "echo \"maven $*\"; exit 7");
     Path built = Files.createDirectories(root.resolve("target/launcher").resolve(BUILD));
-    for (String file : List.of("lifeboat.args", "window.args", "libraries", "python")) {
+    for (String file : List.of("window.args", "libraries", "python")) {
       Files.writeString(built.resolve(file), "");
     }
+    Files.writeString(
+        built.resolve("lifeboat.args"), "-Xss1m\n-classpath \"" + built + "/app.jar:other.jar\"\n");
     Files.writeString(root.resolve("target/launcher/built"), BUILD + "\n");
     Files.writeString(built.resolve("start.jdk"), "JAVA_RUNTIME_VERSION=\"a\" " + jdk + "\n");
   }
@@ -153,11 +155,68 @@ class LauncherScriptTest {
     assertThat(run(Map.of("LANG", "C.UTF-8"), "scenarios").text()).startsWith("java  ");
   }
 
+  private Path layCache() throws Exception {
+    Path cache = root.resolve("target/launcher").resolve(BUILD).resolve("start.aot");
+    shell(". launcher/client.sh; echo classes >new; keep_cache new '" + cache + "'");
+    return cache;
+  }
+
+  private void shell(String line) throws Exception {
+    assertThat(new ProcessBuilder("sh", "-c", line).directory(root.toFile()).start().waitFor())
+        .isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "echo clashes >start.aot",
+        "echo clashes >start.aot; touch -t 202001010000 start.aot; touch -t 202001020000 *.sum",
+        "rm start.aot.sum"
+      })
+  void damagedAotCacheIsLeftAsideAndBuiltAgain(String damage) throws Exception {
+    Path cache = layCache();
+    shell("cd target/launcher/" + BUILD + "; " + damage);
+    script(
+        jdk.resolve("bin/java"),
+        "echo \"java $*\"; for a; do case $a in -XX:AOTCache=*) echo new >\"${a#*=}\"; esac; done");
+
+    assertThat(run(Map.of("LIFEBOAT_JAVA_OPTS", "-Dglass.platform=Headless")).text())
+        .hasLineCount(1)
+        .doesNotContain("AOTCache");
+
+    await().untilAsserted(() -> assertThat(cache.resolveSibling("start.jdk")).isNotEmptyFile());
+    assertThat(cache).hasContent("new");
+    assertThat(run(Map.of(), "scenarios").text()).contains("-XX:AOTCache=" + cache);
+  }
+
+  @Test
+  void intactAotCachePassesLaterCheck() throws Exception {
+    Path cache = layCache();
+    shell("touch -t 202001010000 target/launcher/*/start.aot.sum");
+    assertThat(run(Map.of(), "scenarios").text()).contains("-XX:AOTCache=" + cache);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mv", "cp -a", "cp -al"})
+  void movedOrCopiedCloneBuildsAgain(String command) throws Exception {
+    shell(command + " \"$PWD\" '../救生艇 home 2'");
+    root = directory.resolve("救生艇 home 2");
+    assertThat(run(Map.of(), "scenarios").text())
+        .contains("no build for this folder, building", "maven -B")
+        .doesNotContain("Launcher scenarios");
+  }
+
+  @Test
+  void cloneThatIsStillReachedByItsOldPathKeepsItsBuild() throws Exception {
+    Path moved = Files.move(root, directory.resolve("moved"));
+    Files.createSymbolicLink(root, moved);
+    assertThat(run(Map.of(), "scenarios").text()).startsWith("java ");
+  }
+
   @Test
   void usesAotCacheOnlyWithMatchingJdk() throws Exception {
-    Path built = root.resolve("target/launcher").resolve(BUILD);
-    Files.writeString(built.resolve("start.aot"), "");
-    assertThat(run(Map.of(), "scenarios").text()).contains("-XX:AOTCache=" + built);
+    Path cache = layCache();
+    assertThat(run(Map.of(), "scenarios").text()).contains("-XX:AOTCache=" + cache);
     Files.writeString(
         jdk.resolve("release"), "JAVA_VERSION=\"25.0.2\"\nJAVA_RUNTIME_VERSION=\"b\"\n");
     assertThat(run(Map.of(), "scenarios").text()).doesNotContain("AOTCache");

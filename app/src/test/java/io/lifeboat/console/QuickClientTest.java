@@ -57,7 +57,13 @@ class QuickClientTest {
       }
     }
     run("lifeboat status & lifeboat status; wait");
-    await().untilAsserted(() -> assertThat(run("ls lifeboat/client")).matches("\\d+\\.aot\n"));
+    awaitCache();
+  }
+
+  private static void awaitCache() {
+    await()
+        .untilAsserted(
+            () -> assertThat(run("ls lifeboat/client")).matches("(\\d+\\.aot)\n\\1\\.sum\n"));
   }
 
   private static String run(String script) throws Exception {
@@ -94,6 +100,22 @@ class QuickClientTest {
     CommandRun usual = CommandRun.of(line.split(" "));
     assertThat(run("lifeboat " + line + "; echo $?"))
         .isEqualTo(usual.output() + usual.code() + "\n");
+  }
+
+  @Test
+  void damagedCacheIsLeftAsideAndMadeAgain() throws Exception {
+    String expected = run("lifeboat status; echo $?");
+    String damage =
+        """
+        cache=$(ls lifeboat/client/*.aot); half=$(($(wc -c <"$cache") / 8192)); chmod u+w "$cache"
+        dd if=/dev/zero of="$cache" bs=4096 seek=$half count=$half conv=notrunc status=none
+        """;
+
+    assertThat(run(damage + "lifeboat status; echo $?")).isEqualTo(expected);
+
+    await().until(() -> run("cd lifeboat/client; cksum <$(ls *.aot) | cmp - *.sum").isEmpty());
+    awaitCache();
+    commandTakesItsClassesFromSmallCache("status");
   }
 
   @Test

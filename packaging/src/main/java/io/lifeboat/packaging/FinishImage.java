@@ -101,6 +101,9 @@ final class FinishImage {
             + "java-options=-XX:AOTCache=$APPDIR/"
             + cache
             + end
+            // Without this check, Java crashes on a damaged cache.
+            + "java-options=-XX:+VerifySharedSpaces"
+            + end
             + "java-options=-Xlog:aot*=off"
             + end);
   }

@@ -11,6 +11,7 @@ class FinishImageTest {
     String expected = FinishImage.withCache(settings, "a.aot");
 
     assertThat(expected).startsWith("[JavaOptions]\njava-options=-XX:AOTCache=$APPDIR/a.aot\n");
+    assertThat(expected).contains("\njava-options=-XX:+VerifySharedSpaces\n");
     assertThat(FinishImage.withCache(settings.replace("\n", "\r\n"), "a.aot"))
         .isEqualTo(expected.replace("\n", "\r\n"));
   }

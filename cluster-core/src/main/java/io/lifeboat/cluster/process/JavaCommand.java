@@ -29,12 +29,14 @@ final class JavaCommand {
           "-XX:+DisplayVMOutputToStderr",
           "-Xlog:disable");
 
+  private static final String CACHE = "-XX:AOTCache=";
+
   private static final List<String> INHERITED =
       List.of(
           "--add-opens",
           "--enable-native-access",
           "--sun-misc-unsafe",
-          "-XX:AOTCache=",
+          CACHE,
           "-XX:+UseCompactObjectHeaders", // without it, the cache does not fit
           "-Djava.util.concurrent.");
 
@@ -50,13 +52,22 @@ final class JavaCommand {
     command.addAll(SMALL);
     command.add("-Xmx" + (heapBytes >> 20) + "m");
     command.add("-Dlifeboat.child=true");
-    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(flag -> INHERITED.stream().anyMatch(flag::startsWith))
-        .forEach(command::add);
+    command.addAll(
+        inherited(
+            ManagementFactory.getRuntimeMXBean().getInputArguments(),
+            System.getProperty("java.vm.info", "").contains("sharing")));
     System.getProperties().stringPropertyNames().stream()
         .filter(key -> key.startsWith("slf4j."))
         .forEach(key -> command.add("-D" + key + "=" + System.getProperty(key)));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName(), name));
     return command;
+  }
+
+  /** A cache that this process has left aside may be damaged, and would crash the other. */
+  static List<String> inherited(List<String> flags, boolean usesCache) {
+    return flags.stream()
+        .filter(flag -> INHERITED.stream().anyMatch(flag::startsWith))
+        .filter(flag -> usesCache || !flag.startsWith(CACHE))
+        .toList();
   }
 }
