@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.SamplingPace;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.KeySample;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -39,9 +41,6 @@ import org.jspecify.annotations.Nullable;
 final class ValueSampler {
   private static final int MAX_PINNED = 6;
   private static final long ANSWER_MS = 1_000;
-
-  /** With a slow store, sampling may use one part in this many of the time. */
-  private static final int TIME_SHARE = 10;
 
   private final ClusterContext context;
   private final String loadPrefix;
@@ -137,11 +136,20 @@ final class ValueSampler {
             .distinct()
             .toList();
     Map<NodeId, CompletableFuture<Excerpt>> answers = new TreeMap<>();
+    Collection<Long> answerMicros = new ConcurrentLinkedQueue<>();
     for (Replica replica : replicas) {
       if (!asked.containsKey(replica)) {
         long reached = Math.min(index, replica.probe().excerptIndex());
+        long askedMicros = context.facts.nowMicros();
         CompletableFuture<Excerpt> answer =
-            replica.probe().excerpt(new Excerpt.Query(reached, keys, prefixes));
+            replica
+                .probe()
+                .excerpt(new Excerpt.Query(reached, keys, prefixes))
+                .thenApply(
+                    excerpt -> {
+                      answerMicros.add(context.facts.nowMicros() - askedMicros);
+                      return excerpt;
+                    });
         asked.put(replica, answer);
         answers.put(replica.node(), answer);
       }
@@ -150,10 +158,8 @@ final class ValueSampler {
         .completeOnTimeout(null, ANSWER_MS, TimeUnit.MILLISECONDS)
         .whenCompleteAsync(
             (done, error) -> {
-              boolean isIncomplete =
-                  answers.values().removeIf(answer -> answer.state() != Future.State.SUCCESS);
-              notBeforeMicros =
-                  isIncomplete ? 0 : began + (context.facts.nowMicros() - began) * TIME_SHARE;
+              answers.values().removeIf(answer -> answer.state() != Future.State.SUCCESS);
+              notBeforeMicros = began + SamplingPace.intervalMicros(answerMicros);
               report(index, keys, Maps.transformValues(answers, CompletableFuture::join));
               listedSearch = searched;
             },

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine.etcd;
 
+import io.lifeboat.cluster.concurrent.SamplingPace;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -8,6 +9,7 @@ import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.keyvalue.DigestVerdict;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -31,9 +33,6 @@ final class HashSampler {
   private static final long ANSWER_MS = 2_000;
   private static final long ARRIVAL_MS = 2_000;
   private static final long RETRY_MS = 50;
-
-  /** Hashing a large store takes long, and may use one part in this many of the time. */
-  private static final int TIME_SHARE = 10;
 
   private final Supplier<List<EtcdMember>> running;
   private final Map<EtcdMember, Hash> reported = new HashMap<>();
@@ -92,9 +91,13 @@ final class HashSampler {
     }
     position = next;
     reported.keySet().removeIf(EtcdMember::hasEnded);
+    List<Long> answerMicros = new ArrayList<>();
     for (EtcdMember member : running.get()) {
+      long askedNanos = System.nanoTime();
       Hash hash = ask(member, position);
-      reportSize(member, isIdle ? null : hash);
+      if (reportSize(member, isIdle ? null : hash)) {
+        answerMicros.add(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - askedNanos));
+      }
       if (hash != null
           && !hash.equals(reported.get(member))
           && (compaction == null
@@ -108,10 +111,7 @@ final class HashSampler {
     reportVerdict();
     next = latestPosition();
     notBeforeNanos =
-        startNanos
-            + Math.min(
-                (System.nanoTime() - startNanos) * TIME_SHARE,
-                TimeUnit.SECONDS.toNanos(TIME_SHARE));
+        startNanos + TimeUnit.MICROSECONDS.toNanos(SamplingPace.intervalMicros(answerMicros));
   }
 
   /** From the first difference on, reports each change in which members agree. */
@@ -144,8 +144,10 @@ final class HashSampler {
   /**
    * Only a hash names the last compaction. For the compacted revision itself, etcd has none or one
    * from before, so without a new revision this asks for the latest.
+   *
+   * @return whether the member has answered
    */
-  private static void reportSize(EtcdMember member, @Nullable Hash hash) {
+  private static boolean reportSize(EtcdMember member, @Nullable Hash hash) {
     MemberStatus status = member.monitor.lastStatus().orElse(null);
     try {
       Long compacted = status == null ? null : (hash == null ? ask(member, 0) : hash).compaction;
@@ -153,10 +155,12 @@ final class HashSampler {
         member.monitor.offerIfNew(
             new Fact.StoreMeasured(
                 member.node, status.storeBytes(), member.quotaBytes, Math.max(0, compacted)));
+        return true;
       }
     } catch (IOException e) {
       LOG.debug("{} has no hash: {}", member.node, e.toString());
     }
+    return false;
   }
 
   /** Hashes at the latest revision, and waits a little for members that lack it. It blocks. */

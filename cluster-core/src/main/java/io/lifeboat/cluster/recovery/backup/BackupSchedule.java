@@ -2,13 +2,16 @@ package io.lifeboat.cluster.recovery.backup;
 
 /**
  * Decides when a scheduled backup is due: once a minute, if there were writes, and less often if it
- * takes long. Thread-safe.
+ * is large. Thread-safe.
  */
 final class BackupSchedule {
   static final long EVERY_MICROS = 60_000_000;
 
-  /** Backups take one part in this many of the time, at most. */
-  private static final int TIME_SHARE = 50;
+  /**
+   * This gives backups about a fiftieth of the time. Their duration is no measure of their work,
+   * because it includes the wait for nodes that do not answer, and any sleep of the machine.
+   */
+  private static final long INTERVAL_MICROS_PER_BYTE = 5;
 
   private long intervalMicros = EVERY_MICROS;
 
@@ -25,8 +28,8 @@ final class BackupSchedule {
   }
 
   /** A backup that began before a recovery may have an index of the abandoned log. */
-  synchronized void onWritten(long beganMicros, long endedMicros, long index) {
-    intervalMicros = Math.max(EVERY_MICROS, TIME_SHARE * (endedMicros - beganMicros));
+  synchronized void onWritten(long beganMicros, long bytes, long index) {
+    intervalMicros = Math.max(EVERY_MICROS, INTERVAL_MICROS_PER_BYTE * bytes);
     if (beganMicros > recoveredMicros) {
       savedIndex = index;
     }

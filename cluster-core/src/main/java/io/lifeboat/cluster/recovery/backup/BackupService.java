@@ -208,7 +208,7 @@ public final class BackupService {
       return new Outcome.Fail(FailReason.NOTHING_TO_DO, Explanation.NOTHING_TO_BACK_UP.of());
     }
     BackupInfo info = writeAndVerify(result, from, cause);
-    schedule.onWritten(began, context.facts.nowMicros(), info.index());
+    schedule.onWritten(began, info.bytes(), info.index());
     announce(new Fact.BackupWritten(info, context.facts.nowMicros() - began), cause);
     if (cause == null) {
       new BackupWriter(folder).pruneScheduled(KEPT);

@@ -9,9 +9,9 @@ class BackupScheduleTest {
   private final BackupSchedule schedule = new BackupSchedule();
 
   @Test
-  void slowBackupIsRepeatedLessOften() {
+  void largeBackupIsRepeatedLessOften() {
     schedule.onStarted(0);
-    schedule.onWritten(0, 4_000_000, 600);
+    schedule.onWritten(0, 40_000_000, 600);
     assertThat(schedule.isDue(199_000_000, 601)).isFalse();
     assertThat(schedule.isDue(200_000_000, 601)).isTrue();
   }
