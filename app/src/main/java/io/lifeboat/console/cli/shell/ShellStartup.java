@@ -186,8 +186,9 @@ record ShellStartup(Path folder, ShellEnvironment environment, String mark) {
         Base64.getEncoder().encodeToString(lines.toString().getBytes(StandardCharsets.UTF_16LE)));
   }
 
+  /** Typographic quotes end a string too. */
   private static String forPowerShell(String value) {
-    return "'" + value.replace("'", "''") + "'";
+    return "'" + value.replaceAll("['\\x{2018}-\\x{201b}]", "$0$0") + "'";
   }
 
   private String write(String name, String... lines) throws IOException {
