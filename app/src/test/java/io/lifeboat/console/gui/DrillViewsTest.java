@@ -12,7 +12,10 @@ import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.drill.PlayedCluster;
 import io.lifeboat.console.application.training.drill.PlayedSession;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillFiles;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.play.DrillHistory;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
@@ -36,10 +39,12 @@ import javafx.scene.Parent;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
+import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -52,13 +57,16 @@ class DrillViewsTest extends GuiTest {
   private DrillController drills;
   private DrillPane pane;
   private DrillSession session;
+  private @Nullable Drill replacement;
 
   private void openPane(int width, int height) throws Exception {
     drills =
         DrillController.of(
             (drill, seed) -> {
               opened.add(drill.id() + " " + seed);
-              session = PlayedSession.withBriefing(cluster, drill, seed, nanos::get);
+              session =
+                  PlayedSession.withBriefing(
+                      cluster, replacement == null ? drill : replacement, seed, nanos::get);
               drills.attach(session);
               cluster.start();
             },
@@ -140,6 +148,12 @@ class DrillViewsTest extends GuiTest {
 
   @Test
   void clicksThroughDrillFromListToDebrief() throws Exception {
+    replacement =
+        DrillParser.parse(
+            "with a model answer",
+            BuiltInDrills.load("the-leader-dies")
+                .text()
+                .replaceFirst("\\{", "{\"solution\": [\"lifeboat do start n1\"],"));
     openPane(900, 800);
     begin();
     assertThat(textOf("drill-title")).isEqualTo("Respond to your first alarm");
@@ -185,6 +199,11 @@ class DrillViewsTest extends GuiTest {
         .contains("the leader’s process has died (n1)");
     click("show-debrief-score");
     assertThat(words(find("debrief-score"))).contains("Hints for task ").contains("-3");
+    click("show-debrief-commands");
+    shot("drill-debrief-commands");
+    assertThat(onFx(() -> ((TextArea) find("debrief-solution")).getText()))
+        .as("All of it can be pasted")
+        .isEqualTo("lifeboat do start n1");
     click("show-debrief-effects");
     assertThat(words(find("debrief-effects"))).contains("Start n1: was allowed.");
 

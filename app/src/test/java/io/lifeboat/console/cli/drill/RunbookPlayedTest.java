@@ -7,6 +7,7 @@ import io.lifeboat.console.application.http.Programs;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.oncall.OnCall;
+import io.lifeboat.console.wording.PastedLines;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -57,6 +58,10 @@ class RunbookPlayedTest {
               .containsPattern("Passed, (\\d+) of \\1")
               .contains("The commands below would", "    $ ");
           assertThat(result.code()).isZero();
+          assertThat(
+                  PastedLines.mistakesIn(
+                      result.output().lines().filter(line -> line.startsWith("    $ ")).toList()))
+              .isEmpty();
           assertThat(result.output().contains("PAGE"))
               .as(result.output())
               .isEqualTo(!source.id().endsWith("corrupt-member"));
