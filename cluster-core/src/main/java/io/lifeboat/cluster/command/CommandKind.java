@@ -155,6 +155,7 @@ public enum CommandKind {
   CLIENT_READ(on(CLUSTER, OperatorCommand.ClientRead.class)),
   LOCAL_READ(on(NODE, OperatorCommand.LocalRead.class).when(RUNNING)),
   FIND_KEYS(on(CLUSTER, OperatorCommand.FindKeys.class)),
+  DELETE_OLD_LOAD(on(CLUSTER, OperatorCommand.DeleteOldLoad.class).when(HAS_LEADER)),
 
   // Damage
   DAMAGE_FILES(

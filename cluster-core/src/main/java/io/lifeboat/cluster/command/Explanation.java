@@ -558,6 +558,8 @@ public enum Explanation implements Template {
       "a value in the memory of this node is not as it was applied, so it answers nothing until it"
           + " is rebuilt or restarted"),
   KEY_OF_LOAD("an outside client may only read the keys of the load"),
+  OLD_LOAD_DELETED("load keys of earlier runs deleted: {0#}"),
+  NO_OLD_LOAD("the store has no load keys of earlier runs"),
   KEY_LENGTH("a key must have 1 to {0#} characters"),
   KEY_AND_VALUE_SIZE("a key and its value may have at most {0#} bytes together, in UTF-8"),
   NOT_UNICODE("the key or the value has an unpaired surrogate, which UTF-8 cannot store"),

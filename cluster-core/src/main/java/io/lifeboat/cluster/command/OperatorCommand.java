@@ -103,6 +103,10 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
+  /** Deletes the keys that the load wrote in earlier runs. */
+  @JsonTypeName("delete-old-load")
+  record DeleteOldLoad() implements OperatorCommand {}
+
   /** Includes the first keys with this prefix in the fact {@code values-sampled}. It is no read. */
   @JsonTypeName("find-keys")
   record FindKeys(String prefix) implements OperatorCommand {

@@ -296,7 +296,8 @@ final class ClusterComponents {
               new HashComparison(context, program.cluster));
     }
     this.silent = new SilentProcessMonitor(context);
-    ClientSide clientSide = new ClientSide(workload, clients, values);
+    ClientSide clientSide =
+        new ClientSide(workload, clients, values, new OldLoadKeys(clients, threads.backups));
     IdentityFaults identities = new IdentityFaults(context, faults, security);
     QuorumRecovery quorum =
         new QuorumRecovery(

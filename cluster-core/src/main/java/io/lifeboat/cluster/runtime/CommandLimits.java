@@ -28,6 +28,7 @@ final class CommandLimits {
       case OperatorCommand.RollingRestart c ->
           LongMath.saturatedMultiply(restartMs(c.pauseMs()), members);
       case OperatorCommand.BackUp _,
+          OperatorCommand.DeleteOldLoad _,
           OperatorCommand.VerifyBackup _,
           OperatorCommand.RecoverQuorum _,
           OperatorCommand.RestoreBackup _,

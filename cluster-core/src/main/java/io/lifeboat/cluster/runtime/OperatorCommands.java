@@ -66,6 +66,7 @@ record OperatorCommands(
         context.publish(new Fact.WorkloadChanged(set.settings()), id);
         yield Outcomes.ok();
       }
+      case OperatorCommand.DeleteOldLoad() -> clients.oldLoad().delete();
       case OperatorCommand.ClientWrite c ->
           clients.requests().write(id, c.key(), c.value(), c.priority());
       case OperatorCommand.ClientRead c -> clients.requests().read(id, c.key(), c.priority());

@@ -75,7 +75,9 @@ record OutsideClients(ClientRequests requests, OutsideWrites writes, AccessRole 
     if (operation.isWrite() && role == AccessRole.VIEWER) {
       return new ClientAnswer.Refused(Cause.FORBIDDEN, Explanation.NEEDS_OPERATOR.of());
     }
-    if (operation.isWrite() && Fact.KeysDeleted.isLoadKey(key)) {
+    boolean deletesOldLoad =
+        operation instanceof Operation.Delete && OldLoadKeys.isOld(key, requests.loadPrefix());
+    if (operation.isWrite() && Fact.KeysDeleted.isLoadKey(key) && !deletesOldLoad) {
       return new ClientAnswer.Refused(Cause.FORBIDDEN, Explanation.KEY_OF_LOAD.of());
     }
     Phrase why = limits().refusal(key, operation.putValue()).orElse(null);

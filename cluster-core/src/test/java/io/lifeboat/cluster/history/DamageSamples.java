@@ -96,6 +96,7 @@ final class DamageSamples {
         new OperatorCommand.ScrubNode(N2),
         new OperatorCommand.CompareReplicas(),
         new OperatorCommand.FindKeys("p"),
+        new OperatorCommand.DeleteOldLoad(),
         new OperatorCommand.InspectRecords(N2, 412, 20),
         new OperatorCommand.RebuildNode(N2),
         new OperatorCommand.RepairRecords(N2),

@@ -317,6 +317,7 @@ class CommandPreviewTest {
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.ScrubNode(N2)),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.CompareReplicas()),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.FindKeys("p")),
+        of("n1 leads 3", Facts.healthy(3), new OperatorCommand.DeleteOldLoad()),
         of("n1 leads 3", Facts.healthy(3), NemesisCommand.ChangeState.ofPrice(N2, false)),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.InspectRecords(N2, 100, 20)),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.RebuildNode(N2)),

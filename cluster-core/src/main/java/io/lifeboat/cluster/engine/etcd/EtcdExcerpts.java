@@ -22,8 +22,10 @@ final class EtcdExcerpts {
   private EtcdExcerpts() {}
 
   static Excerpt take(EtcdApi api, Excerpt.Query query) {
-    List<Object> ranges = new ArrayList<>(List.of(list(""), list(KeyValueEntry.SETTINGS_PREFIX)));
-    query.prefixes().forEach(prefix -> ranges.add(list(prefix)));
+    String settingsPrefix = KeyValueEntry.SETTINGS_PREFIX;
+    List<Object> ranges =
+        new ArrayList<>(List.of(list("", ""), list(settingsPrefix, settingsPrefix)));
+    query.prefixes().forEach(prefix -> ranges.add(list(prefix, query.start(prefix))));
     query.keys().forEach(key -> ranges.add(range(key, Map.of("revision", query.index()))));
     Iterator<JsonNode> answers;
     try {
@@ -62,9 +64,9 @@ final class EtcdExcerpts {
     return EtcdApi.fromBase64(pair.path("key"));
   }
 
-  private static Object list(String prefix) {
+  private static Object list(String prefix, String start) {
     return range(
-        prefix,
+        start,
         Map.of("range_end", EtcdApi.rangeEnd(prefix), "limit", MAX_LISTED, "keys_only", true));
   }
 

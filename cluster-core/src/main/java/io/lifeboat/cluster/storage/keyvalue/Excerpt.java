@@ -17,8 +17,21 @@ public record Excerpt(
   public static final int KEYS_PER_PREFIX = 8;
   public static final int MAX_KEY_CHARS = 256;
 
-  /** What to take, as of which index. */
-  public record Query(long index, List<String> keys, List<String> prefixes) {}
+  /**
+   * What to take, as of which index.
+   *
+   * @param after only later keys are listed
+   */
+  public record Query(long index, List<String> keys, List<String> prefixes, String after) {
+    public Query(long index, List<String> keys, List<String> prefixes) {
+      this(index, keys, prefixes, "");
+    }
+
+    /** The lowest key that may be listed for this prefix. */
+    public String start(String prefix) {
+      return after.isEmpty() || after.compareTo(prefix) < 0 ? prefix : after + '\0';
+    }
+  }
 
   public static boolean isListed(String key) {
     return key.length() <= MAX_KEY_CHARS && !key.startsWith(KeyValueEntry.SETTINGS_PREFIX);

@@ -192,10 +192,10 @@ final class KeyValueState {
     scrubCursors.remove(group);
   }
 
-  Stream<String> firstKeys(String prefix) {
+  Stream<String> firstKeys(String prefix, String start) {
     // The key set of a part of the map would count its keys first.
     return Stream.iterate(
-            entries.ceilingKey(prefix),
+            entries.ceilingKey(start),
             key -> key != null && key.startsWith(prefix),
             entries::higherKey)
         .filter(Excerpt::isListed)

@@ -53,6 +53,8 @@ final class UndoLog {
         index,
         state.clientKeys(),
         values,
-        query.prefixes().stream().flatMap(state::firstKeys).toList());
+        query.prefixes().stream()
+            .flatMap(prefix -> state.firstKeys(prefix, query.start(prefix)))
+            .toList());
   }
 }

@@ -183,6 +183,7 @@ public final class Actions {
     all.add(item("compare", new CompareReplicas()));
     all.add(item("back-up", new BackUp()));
     all.add(restoreLatest());
+    all.add(item("delete-old-load", new OperatorCommand.DeleteOldLoad()));
     all.add(item("renew-certificates", new OperatorCommand.RenewCertificates()));
     for (SwitchName name : SwitchName.values()) {
       boolean on = latest.get().switchesOn().contains(name);

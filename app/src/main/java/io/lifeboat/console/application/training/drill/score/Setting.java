@@ -79,6 +79,7 @@ record Setting(Kind kind, String name) {
           OperatorCommand.RepairRecords _,
           OperatorCommand.RestoreBackup _,
           OperatorCommand.ClientWrite _,
+          OperatorCommand.DeleteOldLoad _,
           NemesisCommand _ ->
           List.of();
       case OperatorCommand.ClientRead _,
