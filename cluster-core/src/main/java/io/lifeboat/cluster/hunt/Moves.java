@@ -66,7 +66,8 @@ final class Moves {
           List.of(MessageKind.CLIENT));
 
   /** Faults that came after the hunt's release. As moves, they would change its seeds' plans. */
-  static final Set<CommandKind> LEFT_OUT = Set.of(CommandKind.DELETE_WAL);
+  static final Set<CommandKind> LEFT_OUT =
+      Set.of(CommandKind.DELETE_WAL, CommandKind.DELETE_OLD_LOAD);
 
   static final List<Move> ALL = all();
 
