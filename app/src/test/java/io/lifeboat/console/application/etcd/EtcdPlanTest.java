@@ -20,11 +20,15 @@ import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.wording.PastedLines;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the expected lines are for a POSIX shell")
 class EtcdPlanTest {
@@ -100,7 +104,25 @@ class EtcdPlanTest {
 
   private static List<String> lines(Facts facts) {
     PlanStep first = RecoveryPlan.of(facts.state()).steps().getFirst();
+    assertThat(PastedLines.mistakesIn(first.terminalLines())).isEmpty();
     return first.terminalLines();
+  }
+
+  @Test
+  void zshReadsEveryStepAsBashDoes(@TempDir Path folder) throws Exception {
+    Facts lostQuorum =
+        wiped(cluster(3))
+            .killed(3)
+            .fault("x", FaultKind.WIPED_DISK, 3, FaultPhase.VERIFIED, null, "done", "c1");
+    List<String> blocks =
+        Stream.of(wiped(cluster(3)), lostQuorum, withLearner(outOfSpace()), outOfSpace())
+            .flatMap(facts -> RecoveryPlan.of(facts.state()).steps().stream())
+            .map(step -> String.join("\n", step.terminalLines()))
+            .toList();
+
+    assertThat(blocks).anyMatch(block -> block.contains("--force-new-cluster"));
+    assertThat(PastedLines.refusedByBash(blocks, folder)).isEmpty();
+    assertThat(PastedLines.differentInZsh(blocks, folder)).isEmpty();
   }
 
   @Test

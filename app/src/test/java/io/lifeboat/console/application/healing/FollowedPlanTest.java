@@ -61,7 +61,7 @@ class FollowedPlanTest {
   void planLeadsBackToHealthOnEtcd() {
     assumeTrue(
         CommandSupport.of(EngineKind.ETCD).unavailableReason().isEmpty(), "etcd is not installed");
-    followAll(Integer.getInteger("plan.etcdStates", 2), _ -> EngineKind.ETCD);
+    followAll(Integer.getInteger("plan.etcdStates", 6), _ -> EngineKind.ETCD);
   }
 
   @Test
