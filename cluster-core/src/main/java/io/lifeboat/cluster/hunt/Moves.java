@@ -65,7 +65,7 @@ final class Moves {
           List.of(MessageKind.CONFIGURE, MessageKind.MEMBERSHIP, MessageKind.INSTALL),
           List.of(MessageKind.CLIENT));
 
-  /** Faults that came after the hunt's release. As moves, they would change its seeds' plans. */
+  /** Steps that came after the hunt's release. As moves, they would change its seeds' plans. */
   static final Set<CommandKind> LEFT_OUT =
       Set.of(CommandKind.DELETE_WAL, CommandKind.DELETE_OLD_LOAD);
 

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,11 +91,12 @@ public record Reserve(Set<NodeId> slowNodes, Set<Link> slowLinks) {
     if (ofQuorum <= 0) {
       return ofQuorum;
     }
-    // Any node that reaches a majority may win the next election.
-    boolean mayLoseClients =
-        topology.running().stream()
-            .anyMatch(
-                node -> topology.canReachQuorum(node) && !topology.isLinked(NodeId.CLIENT, node));
+    // Any node that reaches a majority may win the next election, also one that clients cannot
+    // reach.
+    List<NodeId> candidates = topology.running().stream().filter(topology::canReachQuorum).toList();
+    long reached =
+        candidates.stream().filter(node -> topology.isLinked(NodeId.CLIENT, node)).count();
+    boolean mayLoseClients = reached > 0 && reached < candidates.size();
     return mayLoseClients ? 0 : Math.clamp(timely(topology).margin(leader), 0, ofQuorum);
   }
 

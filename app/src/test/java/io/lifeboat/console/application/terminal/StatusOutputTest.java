@@ -93,7 +93,7 @@ class StatusOutputTest {
             "  1. Start n2",
             "     The process of n2 is not running. n1 and n2 are then a majority, and clients are"
                 + " served.",
-            "     $ lifeboat do start n2");
+            "       lifeboat do start n2");
     assertThat(json(state).get("plan").findValuesAsString("step"))
         .containsExactly("Start n2", "Start n3");
     assertThat(table(Facts.healthy(3).state())).doesNotContain("What to do");

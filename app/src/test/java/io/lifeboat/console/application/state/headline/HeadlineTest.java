@@ -95,7 +95,7 @@ class HeadlineTest {
     assertThat(said(facts))
         .isEqualTo(
             "Messages from n1 to n2 are disrupted: the details are in Events. The cluster keeps"
-                + " working, and 2 more nodes may fail.");
+                + " working, and one more node may fail.");
 
     facts.add(new Fact.LinkDisturbed(N2, NodeId.of(1), many), "c1");
     assertThat(said(facts))
