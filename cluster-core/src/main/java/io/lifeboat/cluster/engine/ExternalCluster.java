@@ -3,6 +3,7 @@ package io.lifeboat.cluster.engine;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.storage.keyvalue.DigestVerdict;
 import io.lifeboat.cluster.storage.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.text.Phrase;
@@ -25,8 +26,8 @@ public interface ExternalCluster extends AutoCloseable {
    */
   record Listed(NodeId node, long id, boolean learner) {}
 
-  /** The hashes of the members that have reached this revision. */
-  record Hashes(long revision, Map<NodeId, String> byNode) {}
+  /** What the hashes say of the members that have reached this revision. */
+  record Hashes(long revision, DigestVerdict verdict) {}
 
   /** What each program explains in its own words. The comments name the arguments. */
   enum Situation {

@@ -142,7 +142,7 @@ final class CommandCheck {
       case NemesisCommand.RevertFault c ->
           state.faults().stream().anyMatch(fault -> fault.id().equals(c.fault()))
               ? ALLOWED
-              : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NOTHING_TO_HEAL);
+              : refused(FailReason.NOTHING_TO_DO, FactsMsg.CANNOT_NO_SUCH_FAULT, c.fault());
       case NemesisCommand.HealAll _ ->
           state.areFaultsLocked()
                   && state.faults().isEmpty()

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.etcd;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.EngineAdapter;
@@ -36,12 +37,17 @@ public final class EtcdAdapter implements EngineAdapter {
     return EtcdMsg.NEW_CLUSTER;
   }
 
-  /** etcd has no scan. It exits with one of these errors when a member's files are gone. */
+  /**
+   * etcd has no scan. It exits with one of these errors when a member's files are gone. Those of an
+   * earlier member with its name are of no use either.
+   */
   @Override
   public boolean hasLostFiles(ObservedNode node) {
     String reason = String.valueOf(node.statusReason());
     return Stream.of("has already been bootstrapped", "tocommit(", "file size too small")
-        .anyMatch(reason::contains);
+            .anyMatch(reason::contains)
+        || (node.statusReason() != null
+            && node.statusReason().is(Explanation.ETCD_FILES_OF_OLD_ID));
   }
 
   @Override

@@ -45,12 +45,17 @@ record EtcdctlCommands(ConsoleState state) {
       case NemesisCommand.KillNode c -> List.of(member("kill", c.node()));
       case OperatorCommand.RestartNode c ->
           List.of(member("stop", c.node()), member("start", c.node()));
-      case OperatorCommand.TransferLeadership c -> List.of(atAll() + "move-leader " + id(c.node()));
+      // etcdctl looks for the leader among its endpoints, and gives up at one that is down.
+      case OperatorCommand.TransferLeadership c ->
+          List.of(
+              at(Stream.ofNullable(state.service().leader()).toList())
+                  + "move-leader "
+                  + id(c.node()));
       case OperatorCommand.AddNode c -> add(c.node());
       case OperatorCommand.RemoveNode c -> List.of(remove(c.node()));
       case OperatorCommand.ReplaceNode c -> concat(add(c.with()), List.of(remove(c.node())));
       case OperatorCommand.RebuildNode c ->
-          concat(stop(c.node()), List.of(remove(c.node())), add(c.node()));
+          concat(List.of(remove(c.node())), awaitExit(c.node()), add(c.node()));
       case OperatorCommand.CompareReplicas _ -> List.of(compare());
       case OperatorCommand.ClientWrite c ->
           List.of(
@@ -72,7 +77,9 @@ record EtcdctlCommands(ConsoleState state) {
   List<String> recoverFrom(NodeId survivor) {
     List<String> lines = new ArrayList<>();
     for (NodeId node : state.cluster().presentNodes()) {
-      lines.addAll(stop(node));
+      if (state.cluster().node(node).isAlive()) {
+        lines.add(member("stop", node));
+      }
       if (!node.equals(survivor)) {
         lines.add(moveAside(node));
       }
@@ -96,27 +103,30 @@ record EtcdctlCommands(ConsoleState state) {
         IS_POSIX
             ? "\"$(%smember list | grep ', %s, ' | cut -d, -f1)\""
             : "(%smember list | Select-String ', %s, ').Line.Split(',')[0]";
-    return concat(
-        state.node(node).isPresent() ? List.of(moveAside(node)) : List.of(),
-        List.of(
-            etcdctl + "member add " + node + " --learner --peer-urls=" + variable(node, "PEER"),
-            member("start", node),
-            etcdctl + "member promote " + newId.formatted(etcdctl, node)));
+    String add =
+        etcdctl + "member add " + node + " --learner --peer-urls=" + variable(node, "PEER");
+    // etcd refuses to add a member twice, so a second paste does not touch the new member's files.
+    String ifAdded = IS_POSIX ? "%s && { %s; }" : "%s; if ($?) { %s }";
+    return List.of(
+        state.node(node).isPresent() ? ifAdded.formatted(add, moveAside(node)) : add,
+        member("start", node),
+        etcdctl + "member promote " + newId.formatted(etcdctl, node));
+  }
+
+  /** A removed member exits by itself. To stop it first could cost the quorum for its removal. */
+  private List<String> awaitExit(NodeId node) {
+    return state.cluster().node(node).isAlive() ? List.of("sleep 2") : List.of();
   }
 
   /** Nothing is deleted, and an earlier folder is not in the way. */
   private String moveAside(NodeId node) {
     String line =
         IS_POSIX
-            ? "[ ! -d \"%1$s\" ] || mv \"%1$s\" \"%1$s.old-$(date +%%s)\""
-            : "if (Test-Path -LiteralPath \"%1$s\") { Move-Item -LiteralPath \"%1$s\""
-                + " \"%1$s.old-$(Get-Date -Format FileDateTime)\" }";
+            ? "[ ! -d \"%1$s%2$s\" ] || mv \"%1$s%2$s\" \"%1$sold-%2$s-$(date +%%s)\""
+            : "if (Test-Path -LiteralPath \"%1$s%2$s\") { Move-Item -LiteralPath \"%1$s%2$s\""
+                + " \"%1$sold-%2$s-$(Get-Date -Format FileDateTime)\" }";
     return line.formatted(
-        "$LIFEBOAT_DATA/" + settingsOf(node).map(MemberSettings::folder).orElse(node.value()));
-  }
-
-  private List<String> stop(NodeId node) {
-    return state.cluster().node(node).isAlive() ? List.of(member("stop", node)) : List.of();
+        "$LIFEBOAT_DATA/", settingsOf(node).map(MemberSettings::folder).orElse(node.value()));
   }
 
   private static String start(NodeId node, Stream<String> flags) {

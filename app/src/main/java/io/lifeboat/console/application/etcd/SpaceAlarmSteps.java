@@ -23,6 +23,7 @@ final class SpaceAlarmSteps {
   /** etcd raises the alarm for a write that would exceed the quota, so a full file is below it. */
   private static final double FULL_SHARE = 0.9;
 
+  private static final double MIB = 1 << 20;
   private static final long DEFAULT_QUOTA_BYTES = 2L << 30;
 
   /** A defragmentation is logged at once, but sizes and compactions are sampled. */
@@ -92,7 +93,7 @@ final class SpaceAlarmSteps {
   }
 
   private static Text describe(NodeId node, StoreUse use) {
-    return Text.of(EtcdMsg.SIGN_FULL, node, use.bytes() / 1e6, use.quotaBytes() / 1e6);
+    return Text.of(EtcdMsg.SIGN_FULL, node, use.bytes() / MIB, use.quotaBytes() / MIB);
   }
 
   private static Optional<ClusterEvent> findDefragmentation(

@@ -121,6 +121,17 @@ final class DamagedCopies {
         .findFirst();
   }
 
+  /**
+   * The intact voters, one of which should lead instead of a damaged leader. An external engine
+   * sends the leader's files to every member that joins or is far behind.
+   */
+  static Stream<NodeId> findSuccessors(ConsoleState state) {
+    NodeId leader = state.service().leader();
+    return leader != null && state.run().engine().isExternal() && state.cluster().isDamaged(leader)
+        ? state.topology().sourcesFor(leader).stream()
+        : Stream.empty();
+  }
+
   static boolean isOffered(Command command, ConsoleState state) {
     return NotOffered.by(state.run().engine(), state.run().deployment().placement(), command)
         .isEmpty();

@@ -36,6 +36,7 @@ record Deviation(Kind kind, String what, Command command) {
     FAULTS,
     LOCK,
     CERTIFICATES,
+    LEADER,
     DOWN,
     SWITCH,
     LEVEL,
@@ -68,6 +69,12 @@ record Deviation(Kind kind, String what, Command command) {
     if (state.areFaultsLocked()) {
       all.add(new Deviation(Kind.LOCK, "", new RearmFaults()));
     }
+    DamagedCopies.findSuccessors(state)
+        .findFirst()
+        .ifPresent(
+            node ->
+                all.add(
+                    new Deviation(Kind.LEADER, "", new OperatorCommand.TransferLeadership(node))));
     for (ObservedNode node : state.nodes()) {
       boolean down = node.status() == NodeStatus.KILLED || node.status() == NodeStatus.STOPPED;
       if (down

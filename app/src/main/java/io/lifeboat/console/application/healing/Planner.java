@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.AddNode;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
+import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -25,6 +26,7 @@ import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -134,6 +136,16 @@ final class Planner {
   // Data
 
   private void repairData() {
+    DamagedCopies.findSuccessors(state)
+        .filter(forecast.followersOfAnyLeader()::contains)
+        .findFirst()
+        .ifPresent(
+            node ->
+                add(
+                    new TransferLeadership(node),
+                    Text.of(PlanMsg.SPREADS_NO_DAMAGE),
+                    DamagedCopies.describe(
+                        Objects.requireNonNull(state.service().leader()), state)));
     for (NodeId node : present.damaged()) {
       apply(forecast.findRemedies(next -> next.canSpare(node)).orElse(forecast.open()));
       if (!state.isUnderRepair(node)) {

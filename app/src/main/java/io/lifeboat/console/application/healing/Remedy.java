@@ -65,7 +65,7 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
   private static Stream<Remedy> of(Deviation deviation, ConsoleState state) {
     Command command = deviation.command();
     return switch (deviation.kind()) {
-      case LOCK, DAMAGE, DIFFERENCE, MISSING -> Stream.empty();
+      case LOCK, LEADER, DAMAGE, DIFFERENCE, MISSING -> Stream.empty();
       case FAULTS -> ofFaults(state);
       case SILENT -> {
         NodeId node = new NodeId(deviation.what());

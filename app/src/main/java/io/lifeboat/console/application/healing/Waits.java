@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.OperatorCommand.RepairRecords;
 import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
 import io.lifeboat.cluster.command.OperatorCommand.RollingRestart;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
+import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -44,7 +45,11 @@ final class Waits {
     return findPendingCommand(pending -> isInTheWay(pending, command), state)
         .or(() -> needsCalm || needsIdleNodes ? findRepair(state) : Optional.empty())
         .or(() -> needsCalm ? findUnsettledNodes(state) : Optional.empty())
-        .or(() -> command instanceof SwitchCommand ? findElection(state) : Optional.empty())
+        .or(
+            () ->
+                command instanceof SwitchCommand || command instanceof TransferLeadership
+                    ? findElection(state)
+                    : Optional.empty())
         .or(() -> findAutomaticRepair(command, state))
         .or(() -> findFreshConnection(command, state))
         .or(() -> isRefused(command, state) ? findWorkInProgress(state) : Optional.empty());

@@ -27,8 +27,8 @@ public record Reserve(Set<NodeId> slowNodes, Set<Link> slowLinks) {
   private static final Set<AlarmKind> SIGNS_OF_SLOW_NODE =
       Set.of(AlarmKind.SLOW_DISK, AlarmKind.REPLICA_LAGGING, AlarmKind.DISK_FULL);
 
-  /** A shorter delay does not hold up a vote. If the node falls behind, its alarm shows that. */
-  private static final int SLOW_WRITE_MS = 100;
+  /** A disk keeps up if it can do more writes a second than this, and than the load asks for. */
+  private static final int LEAST_WRITES_PER_SECOND = 100;
 
   private static final double MOST_LOSS_PERCENT = 10;
 
@@ -41,7 +41,7 @@ public record Reserve(Set<NodeId> slowNodes, Set<Link> slowLinks) {
         .filter(alarm -> alarm.raises() > 0 && alarm.clearedMicros() == null)
         .filter(alarm -> SIGNS_OF_SLOW_NODE.contains(alarm.key().kind()))
         .forEach(alarm -> nodes.addAll(alarm.key().subject().nodes()));
-    // An idle node writes nothing, so only the fault shows that its next vote will be late.
+    // An idle node writes nothing, so only the fault shows that it cannot keep up.
     state.faults().stream()
         .filter(fault -> delaysVotes(fault, state))
         .forEach(fault -> nodes.addAll(fault.targets()));
@@ -63,7 +63,8 @@ public record Reserve(Set<NodeId> slowNodes, Set<Link> slowLinks) {
       case STARVED_HOST, CONNECTIONS -> true;
       case SLOW_DISK ->
           !(state.commandOf(fault).orElse(null) instanceof SlowDisk slow)
-              || slow.delayMs() >= SLOW_WRITE_MS;
+              || 1_000.0 / slow.delayMs()
+                  <= Math.max(LEAST_WRITES_PER_SECOND, state.workload().operationsPerSecond());
       default -> false;
     };
   }

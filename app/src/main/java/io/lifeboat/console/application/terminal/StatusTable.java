@@ -91,9 +91,10 @@ final class StatusTable {
     for (PlanStep step : plan.steps()) {
       lines.add("  " + ++number + ". " + messages.format(step.name()));
       lines.add("     " + messages.format(Wording.joinSentences(step.evidence(), step.benefit())));
-      // A prompt in front of the lines would be pasted with them.
-      (number == 1 ? step.script().lines() : step.terminalLines().stream())
-          .forEach(line -> lines.add("       " + line));
+      // A prompt would be pasted with the lines, and later steps may not be possible yet.
+      if (number == 1) {
+        step.script().lines().forEach(line -> lines.add("       " + line));
+      }
     }
     return lines;
   }
@@ -103,13 +104,17 @@ final class StatusTable {
       return Text.of(TerminalMsg.IN_DRILL);
     }
     List<Text> faults =
-        state.faults().stream()
-            .map(
-                each ->
-                    Text.of(
-                        TerminalMsg.FAULT,
-                        each.id(),
-                        FaultKindNames.noun(each.kind(), each.targets())))
+        Stream.concat(
+                state.faults().stream()
+                    .map(
+                        each ->
+                            Text.of(
+                                TerminalMsg.FAULT,
+                                each.id(),
+                                FaultKindNames.noun(each.kind(), each.targets()))),
+                state.ledger().damage().stream()
+                    .map(each -> Text.of(TerminalMsg.DAMAGED, each.node()))
+                    .distinct())
             .toList();
     return Text.of(
         state.areFaultsLocked() ? TerminalMsg.FAULTS_LOCKED : TerminalMsg.FAULTS, orNone(faults));

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.Outcome;
@@ -131,9 +132,9 @@ class EtcdPlanTest {
         .containsExactly(
             LOAD_VARIABLES,
             "etcdctl --endpoints=$N1_CLIENT member remove a2",
-            "[ ! -d \"$LIFEBOAT_DATA/n2\" ] || mv \"$LIFEBOAT_DATA/n2\""
-                + " \"$LIFEBOAT_DATA/n2.old-$(date +%s)\"",
-            "etcdctl --endpoints=$N1_CLIENT member add n2 --learner --peer-urls=$N2_PEER",
+            "etcdctl --endpoints=$N1_CLIENT member add n2 --learner --peer-urls=$N2_PEER && {"
+                + " [ ! -d \"$LIFEBOAT_DATA/n2\" ] || mv \"$LIFEBOAT_DATA/n2\""
+                + " \"$LIFEBOAT_DATA/old-n2-$(date +%s)\"; }",
             "lifeboat member start n2",
             "etcdctl --endpoints=$N1_CLIENT member promote \"$(etcdctl --endpoints=$N1_CLIENT"
                 + " member list | grep ', n2, ' | cut -d, -f1)\"");
@@ -157,6 +158,37 @@ class EtcdPlanTest {
     facts.levels(4, 1, 1, 99);
     assertThat(names(facts)).containsExactly("Promote n4 in a terminal", "Repair n2");
     assertThat(lines(facts)).endsWith("etcdctl --endpoints=$N1_CLIENT member promote a4");
+  }
+
+  private static Facts corrupt(Facts facts, int node) {
+    return facts
+        .fault("d", FaultKind.FILES, node, FaultPhase.VERIFIED, null, "done", "c1")
+        .fault("d", FaultKind.FILES, node, FaultPhase.COMPLETED, null);
+  }
+
+  @Test
+  void runningMemberIsRemovedBeforeItEnds() {
+    assertThat(lines(corrupt(cluster(2), 2)))
+        .startsWith(LOAD_VARIABLES, "etcdctl --endpoints=$N1_CLIENT member remove a2", "sleep 2");
+  }
+
+  @Test
+  void damagedLeaderHandsOverBeforeLearnerStarts() {
+    Facts facts = corrupt(withLearner(cluster(3)).killed(4), 1);
+
+    assertThat(names(facts))
+        .containsExactly("Make n2 leader", "Start n4", "Promote n4 in a terminal", "Repair n1");
+  }
+
+  @Test
+  void memberWithFilesOfEarlierOneIsRepairedInsteadOfStarted() {
+    Facts facts =
+        cluster(3)
+            .killed(2)
+            .add(
+                new Fact.NodeStartRefused(N2, Explanation.ETCD_FILES_OF_OLD_ID.of("/etcd lab/n2")));
+
+    assertThat(names(facts)).containsExactly("Repair n2");
   }
 
   @Test

@@ -180,7 +180,7 @@ class EtcdRequestsTest {
   @Test
   void actionsShowTheirCommandsOnlyWithEtcd() {
     assertThat(EtcdctlCommands.of(new OperatorCommand.TransferLeadership(N2), STATE))
-        .containsExactly("etcdctl --endpoints=$ENDPOINTS move-leader a2");
+        .containsExactly("etcdctl --endpoints=$N1_CLIENT move-leader a2");
     assertThat(EtcdctlCommands.of(new OperatorCommand.ClientWrite("k", "$(x)"), STATE))
         .containsExactly("etcdctl --endpoints=$ENDPOINTS put -- k '$(x)'");
     assertThat(EtcdctlCommands.of(new OperatorCommand.RemoveNode(N2), Facts.healthy(3).state()))

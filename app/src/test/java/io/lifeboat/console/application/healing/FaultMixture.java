@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.healing;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.NemesisCommand.BridgeNodes;
 import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
@@ -69,12 +70,15 @@ record FaultMixture(Random random) {
                   LinkEffect.CUT,
                   0);
           case 14 -> new HoldMessages(link, Set.of(MessageKind.APPEND), 0);
-          case 15, 16 -> ChangeState.ofPrice(node, false);
+          case 15, 16 ->
+              state.run().engine().isExternal()
+                  ? CommandKind.CORRUPT_STORE.createUsual(node, 0)
+                  : ChangeState.ofPrice(node, false);
           case 17 -> new DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, false);
           case 18 -> new WipeDisk(node, false);
           case 19 -> new Overload(2, 0, RetryMode.EAGER);
           case 20 -> new FlapLeader(1_000, 0);
-          case 21, 22 -> new SlowDisk(node, 50 << random.nextInt(6), 0);
+          case 21, 22 -> new SlowDisk(node, 6 << random.nextInt(9), 0);
           case 23 -> new StarveHost(node, 900, 0);
           case 24 ->
               new DisturbLinks(

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
+import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
@@ -159,8 +160,15 @@ final class PlanFollower {
   }
 
   private void checkPromises(PlanStep step) {
+    if (step.command() instanceof TransferLeadership(NodeId next)) {
+      cluster.require(next + " leads", () -> next.equals(state().service().leader()));
+    }
     if (step.terminalLines().stream().anyMatch(line -> line.contains("member promote"))) {
       cluster.require("the learner votes", () -> state().members().learners().isEmpty());
+      if (random.nextInt(3) == 0) {
+        // A second paste may fail, but must do no harm.
+        cluster.paste(Stream.concat(Stream.of("set +e"), step.terminalLines().stream()).toList());
+      }
     }
     Text benefit = step.benefit();
     if (Stream.of(CommandMsg.PREVIEW_RECOVER_LOSES, CommandMsg.PREVIEW_RECOVER_MAY_LOSE)

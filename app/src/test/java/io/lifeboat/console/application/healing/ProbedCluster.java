@@ -39,15 +39,6 @@ final class ProbedCluster implements AutoCloseable {
   static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** The terminal has no variable of the cluster, and a proxy that refuses every connection. */
-  private static final String PROLOGUE =
-      """
-      set -e
-      lifeboat() { "$JAVA" -XX:TieredStopAtLevel=1 io.lifeboat.console.Launcher --lang en "$@"; }
-      unset no_proxy NO_PROXY
-      export http_proxy=%1$s https_proxy=%1$s HTTP_PROXY=%1$s HTTPS_PROXY=%1$s
-      """;
-
   final ClusterConfig config;
   final List<String> acknowledged = new ArrayList<>();
   private final EmbeddedCluster cluster;
@@ -100,8 +91,16 @@ final class ProbedCluster implements AutoCloseable {
   /** Runs the lines in a new terminal. Returns whether all of them have worked. */
   boolean paste(List<String> lines) {
     lines.forEach(line -> note("  $ " + line));
+    // The terminal has no variable of the cluster, and a proxy that refuses every connection.
     String script =
-        PROLOGUE.formatted("http://127.0.0.1:" + proxy.getLocalPort()) + String.join("\n", lines);
+        """
+        set -e
+        lifeboat() { "$JAVA" -XX:TieredStopAtLevel=1 io.lifeboat.console.Launcher --lang en "$@"; }
+        unset no_proxy NO_PROXY
+        export http_proxy=%1$s https_proxy=%1$s HTTP_PROXY=%1$s HTTPS_PROXY=%1$s
+        %2$s
+        """
+            .formatted("http://127.0.0.1:" + proxy.getLocalPort(), String.join("\n", lines));
     try {
       EtcdTerminal.Result result = EtcdTerminal.runShell(script, home, LIMIT.multipliedBy(3));
       if (result.code() != 0) {

@@ -31,7 +31,7 @@ class ReserveTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1000, 0", "100, 0", "5, 1"})
+  @CsvSource({"1000, 0", "45, 0", "5, 1"})
   void idleNodeWithSlowDiskIsNoReserve(int delayMs, int margin) {
     ConsoleState state = slowDisk(Facts.healthy(5).killed(4), delayMs).state();
 

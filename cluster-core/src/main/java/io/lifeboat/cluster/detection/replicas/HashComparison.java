@@ -17,9 +17,8 @@ public record HashComparison(ClusterContext context, ExternalCluster cluster) {
   }
 
   private Outcome report(CommandId id, ExternalCluster.Hashes hashes) {
-    int members = context.members().size();
     long revision = hashes.revision();
-    DigestVerdict verdict = DigestVerdict.of(hashes.byNode(), members);
+    DigestVerdict verdict = hashes.verdict();
     return switch (verdict.kind()) {
       case NOT_KNOWN -> new Outcome.Info(cluster.explain(Situation.TOO_FEW_HASHES).of());
       case AGREE -> {

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,7 +122,7 @@ final class HashSampler {
     if (hashes.size() < running.get().size()) {
       return;
     }
-    DigestVerdict verdict = DigestVerdict.of(hashes, list.nodes().size());
+    DigestVerdict verdict = judge(hashes);
     List<List<NodeId>> groups = verdict.groups().stream().map(DigestGroup::nodes).toList();
     if (groups.equals(reportedGroups) && comparedProcesses.equals(reported.keySet())) {
       return;
@@ -135,6 +136,21 @@ final class HashSampler {
       DigestGroup all = verdict.groups().getFirst();
       offer(new Fact.ReplicasAgree(position.revision, all.digest(), all.nodes()));
     }
+  }
+
+  /** A member that has never started has no data, and a learner has a copy of the leader's. */
+  private DigestVerdict judge(Map<NodeId, String> hashes) {
+    List<MemberList.Entry> started =
+        list.entries().orElse(List.of()).stream()
+            .filter(entry -> !entry.name().isEmpty() || hashes.containsKey(entry.node()))
+            .toList();
+    return DigestVerdict.of(
+        hashes,
+        Math.max(started.size(), hashes.size()),
+        started.stream()
+            .filter(MemberList.Entry::learner)
+            .map(MemberList.Entry::node)
+            .collect(Collectors.toSet()));
   }
 
   private void offer(Fact fact) {
@@ -185,7 +201,7 @@ final class HashSampler {
     byCompaction.values().stream()
         .max(Comparator.comparingInt(Map::size))
         .ifPresent(compared::putAll);
-    return new ExternalCluster.Hashes(latest.revision, compared);
+    return new ExternalCluster.Hashes(latest.revision, judge(compared));
   }
 
   private Position latestPosition() {
