@@ -56,7 +56,7 @@ final class MissingMembers {
     }
     return state.events().reversed().stream()
         .filter(event -> event.title().key() == FactsMsg.NODE_REMOVED)
-        .takeWhile(event -> Membership.OUTSIDE.equals(event.cause()))
+        .filter(event -> Membership.OUTSIDE.equals(event.cause()))
         .filter(event -> !hasRemovedSince(event.atMicros() - LEAVING_MICROS, state))
         .flatMap(event -> event.nodes().stream())
         .filter(outside::contains)

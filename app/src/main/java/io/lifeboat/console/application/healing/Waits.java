@@ -52,13 +52,14 @@ final class Waits {
                     : Optional.empty())
         .or(() -> findAutomaticRepair(command, state))
         .or(() -> findFreshConnection(command, state))
+        .or(() -> findNewHistory(state))
         .or(() -> isRefused(command, state) ? findWorkInProgress(state) : Optional.empty());
   }
 
   /** Keys are deleted through a leader, and an engine's own tools need all nodes in place. */
   static Optional<PlanStep> beforeManual(PlanStep step, ConsoleState state) {
     if (step.losesData()) {
-      return Optional.empty();
+      return findNewHistory(state);
     }
     return step.terminalLines().isEmpty() ? findElection(state) : atEnd(state);
   }
@@ -158,6 +159,18 @@ final class Waits {
     return Optional.of(
             PlanStep.waitFor(Text.of(PlanMsg.WAIT_CONNECTED), Text.of(PlanMsg.SIGN_JUST_CONNECTED)))
         .filter(_ -> isFresh);
+  }
+
+  /**
+   * After a recovery with an engine's own tools, the old members are shown until a leader lists the
+   * new ones.
+   */
+  private static Optional<PlanStep> findNewHistory(ConsoleState state) {
+    return state.events().reversed().stream()
+        .takeWhile(event -> event.atMicros() > state.nowMicros() - CONNECTING_MICROS)
+        .filter(EngineAdapters.of(state)::startsNewHistory)
+        .findFirst()
+        .map(event -> PlanStep.waitFor(Text.of(PlanMsg.WAIT_SETTLE), event.title()));
   }
 
   private static boolean isRefused(Command command, ConsoleState state) {
