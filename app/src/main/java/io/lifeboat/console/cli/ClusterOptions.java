@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.text.Messages;
@@ -151,6 +152,7 @@ final class ClusterOptions {
     return ClusterConfig.defaults(seed)
         .withSize(stored.nodes(nodes == null ? usualSize : nodes, nodes != null))
         .withTimeouts(electionTimeoutMs, heartbeat)
+        .withWorkload(WorkloadSettings.SHOP)
         .withDataDirectory(stored.directory())
         .withFlushOnCommit(flushOnCommit)
         .withSegmentKb(segmentKb)

@@ -1,15 +1,21 @@
 package io.lifeboat.cluster.account;
 
+import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 
-/** The outcomes and latencies of some requests, by priority. */
-public record Requests(Map<RequestPriority, Figures> priorities) {
-  public static final Requests NONE = new Requests(Map.of());
+/**
+ * The outcomes and latencies of some requests, by priority.
+ *
+ * @param shop those of them that belong to a shop's load
+ */
+public record Requests(Map<RequestPriority, Figures> priorities, Map<ShopRequest, Figures> shop) {
+  public static final Requests NONE = new Requests(Map.of(), Map.of());
 
   /**
    * An answer that takes longer is late. The service counts as down after the same time without
@@ -17,25 +23,52 @@ public record Requests(Map<RequestPriority, Figures> priorities) {
    */
   public static final long LATE_MS = 250;
 
-  /** Those of one priority. Older recordings have no latencies. */
-  public record Figures(RequestCounts counts, Latencies latencies) {
+  /**
+   * Those of one priority, or of one request of the shop. Older recordings have no latencies.
+   *
+   * @param staleMs how old the data of the replicas' answers may have been
+   */
+  public record Figures(RequestCounts counts, Latencies latencies, long staleMs) {
     Figures plus(Figures other) {
-      return new Figures(counts.plus(other.counts), latencies.plus(other.latencies));
+      return new Figures(
+          counts.plus(other.counts),
+          latencies.plus(other.latencies),
+          Math.max(staleMs, other.staleMs));
     }
   }
 
   public Requests {
     priorities = Map.copyOf(priorities);
+    shop = Map.copyOf(shop);
   }
 
   static Requests of(DueRequests report) {
+    Figures figures =
+        new Figures(
+            report.counts(), report.latencies(), Objects.requireNonNullElse(report.staleMs(), 0L));
     return new Requests(
-        Map.of(report.priority(), new Figures(report.counts(), report.latencies())));
+        Map.of(report.priority(), figures),
+        ShopRequest.of(report.kind(), report.priority())
+            .map(request -> Map.of(request, figures))
+            .orElse(Map.of()));
   }
 
   public Requests only(RequestPriority priority) {
     Figures figures = priorities.get(priority);
-    return figures == null ? NONE : new Requests(Map.of(priority, figures));
+    return figures == null ? NONE : new Requests(Map.of(priority, figures), Map.of());
+  }
+
+  public Requests only(ShopRequest request) {
+    Figures figures = shop.get(request);
+    return figures == null
+        ? NONE
+        : new Requests(
+            Map.of(request.requestClass().priority(), figures), Map.of(request, figures));
+  }
+
+  /** How old the data of the replicas' answers may have been; 0 without any. */
+  public long staleMs() {
+    return priorities.values().stream().mapToLong(Figures::staleMs).max().orElse(0);
   }
 
   public RequestCounts counts() {
@@ -67,8 +100,16 @@ public record Requests(Map<RequestPriority, Figures> priorities) {
     if (priorities.isEmpty() || other.priorities.isEmpty()) {
       return priorities.isEmpty() ? other : this;
     }
-    Map<RequestPriority, Figures> sum = new EnumMap<>(priorities);
-    other.priorities.forEach((priority, figures) -> sum.merge(priority, figures, Figures::plus));
-    return new Requests(sum);
+    return new Requests(sum(priorities, other.priorities), sum(shop, other.shop));
+  }
+
+  private static <K extends Enum<K>> Map<K, Figures> sum(
+      Map<K, Figures> one, Map<K, Figures> other) {
+    if (one.isEmpty() || other.isEmpty()) {
+      return one.isEmpty() ? other : one;
+    }
+    Map<K, Figures> sum = new EnumMap<>(one);
+    other.forEach((key, figures) -> sum.merge(key, figures, Figures::plus));
+    return sum;
   }
 }

@@ -245,12 +245,15 @@ public sealed interface NemesisCommand extends Command {
    * place of the workload. It replaces an earlier overload.
    *
    * @param retries makes the clients give up an attempt after a second; null for patient clients
+   * @param searchPercent makes the requests a shop's, with this share of searches; null for the
+   *     usual ones
    */
   @JsonTypeName("overload")
   record Overload(
       double factor,
       long durationMs,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RetryMode retries)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RetryMode retries,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer searchPercent)
       implements Inject {
     public static final int CAPACITY = 300;
     public static final double MIN_FACTOR = 0.5;
@@ -262,6 +265,11 @@ public sealed interface NemesisCommand extends Command {
       this(factor, durationMs, null);
     }
 
+    public Overload(double factor, long durationMs, @Nullable RetryMode retries) {
+      this(factor, durationMs, retries, null);
+    }
+
+    /** In simple requests. A shop sends fewer, because a search counts as several. */
     public int requestsPerSecond() {
       return (int) Math.round(factor * CAPACITY);
     }

@@ -24,8 +24,11 @@ public record WorkloadSettings(
 
   public static final int MAX_RATE = 5_000;
 
-  /** A low rate, because the console starts with it. */
+  /** A low rate, so that an idle console costs little. */
   public static final WorkloadSettings DEFAULT = new WorkloadSettings(true, 50, 50, 100, 64);
+
+  /** The load of a console that no file has set up. Its writes are the checkouts. */
+  public static final WorkloadSettings SHOP = DEFAULT.withWritePercent(30).withMix(RequestMix.SHOP);
 
   public WorkloadSettings {
     mix = RequestMix.PLAIN.equals(mix) ? null : mix;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,7 @@ public final class LoadFaults {
     return injectLoad(
         id,
         FaultKind.OVERLOAD,
-        new ExtraLoad(0, 0, command.requestsPerSecond()),
+        new ExtraLoad(0, 0, command.requestsPerSecond(), command.searchPercent()),
         command.durationMs(),
         new LoadInjection(WorkloadGenerator.ExtraCounts::extra, Explanation.MORE_OPERATIONS));
   }
@@ -82,12 +83,17 @@ public final class LoadFaults {
     int extra = strains.values().stream().mapToInt(ExtraLoad::extraPerSecond).sum();
     int hot = strains.values().stream().mapToInt(ExtraLoad::hotPercent).max().orElse(0);
     int overload = strains.values().stream().mapToInt(ExtraLoad::overloadPerSecond).sum();
+    Integer searches =
+        strains.values().stream()
+            .flatMap(each -> Stream.ofNullable(each.searchPercent()))
+            .findAny()
+            .orElse(null);
     if (overload == 0) {
       gateway.setClientRetries(null);
     }
     gateway.limitCapacity(overload > 0 ? NemesisCommand.Overload.CAPACITY : 0);
     workload.setExtraLoad(
-        new ExtraLoad(Math.min(extra, NemesisCommand.LoadBurst.MAX_RATE), hot, overload));
+        new ExtraLoad(Math.min(extra, NemesisCommand.LoadBurst.MAX_RATE), hot, overload, searches));
   }
 
   private final class LoadInjection implements FaultLifecycle.Injection {

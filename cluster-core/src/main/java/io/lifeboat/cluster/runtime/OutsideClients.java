@@ -12,6 +12,7 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.text.Phrase;
@@ -46,7 +47,7 @@ record OutsideClients(ClientRequests requests, OutsideWrites writes, AccessRole 
       return CompletableFuture.completedStage(refusal);
     }
     if (operation.isWrite() && !writes.tryBegin()) {
-      requests.gateway().recordNotSent(request.priority(), 0);
+      requests.gateway().recordNotSent(request.priority(), RequestKind.WRITE, 0);
       return ClientPort.unavailable(Explanation.WRITES_PAUSED.of()).send(request);
     }
     return requests

@@ -35,6 +35,8 @@ final class ClientSteps {
       Property.constant("priority", RequestPriority.class).optional();
   private static final Property<Shape.Words<RetryMode>> RETRIES =
       Property.constant("retries", RetryMode.class).optional();
+  private static final Property<Shape.Whole> SEARCHES =
+      Property.whole("searchPercent", 0, 100).optional();
 
   static final Kind WORKLOAD = Kind.fixed(ClusterFields.OF_WORKLOAD, ClientSteps::parseWorkload);
   static final Kind WRITE = Kind.fixed(List.of(KEY, VALUE, PRIORITY), ClientSteps::parseWrite);
@@ -61,9 +63,18 @@ final class ClientSteps {
   private static Kind overloadKind() {
     Kind described =
         DescribedSteps.of(
-            CommandKind.OVERLOAD, RETRIES, step -> step.has(RETRIES) ? step.word(RETRIES) : null);
+            CommandKind.OVERLOAD, List.of(RETRIES, SEARCHES), ClientSteps::readClients);
     return new Kind(
-        parametersAnd(CommandKind.OVERLOAD, RETRIES, StepFields.DURATION), described.reader());
+        parametersAnd(CommandKind.OVERLOAD, RETRIES, StepFields.DURATION, SEARCHES),
+        described.reader());
+  }
+
+  private static Arguments readClients(ObjectReader step) {
+    return Arguments.NONE
+        .with(RETRIES.name(), step.has(RETRIES) ? step.word(RETRIES) : null)
+        .with(
+            SEARCHES.name(),
+            step.has(SEARCHES) ? (Integer) (int) step.wholeNumber(SEARCHES) : null);
   }
 
   /** An endless burst would keep the load from stopping. */

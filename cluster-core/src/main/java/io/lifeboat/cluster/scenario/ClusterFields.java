@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.FileError;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The fields that describe the cluster of a scenario, a drill or a demonstration. Like {@link
@@ -28,8 +29,9 @@ public final class ClusterFields {
   private static final Property<Shape.Whole> BATCH = percent("batchPercent");
   private static final Property<Shape.Whole> SCANS = percent("scanPercent");
   private static final Property<Shape.Whole> LOCAL = percent("localPercent");
+  private static final Property<Shape.Flag> SHOP = Property.flag("shop").optional();
   static final List<Property<?>> OF_WORKLOAD =
-      List.of(ENABLED, RATE, WRITES, KEYS, VALUE_BYTES, CRITICAL, BATCH, SCANS, LOCAL);
+      List.of(ENABLED, RATE, WRITES, KEYS, VALUE_BYTES, CRITICAL, BATCH, SCANS, LOCAL, SHOP);
 
   public static final Property<Shape.Whole> NODES =
       Property.whole("nodes", 1, ClusterConfig.MAX_SIZE, ClusterConfig.DEFAULT_SIZE);
@@ -124,6 +126,13 @@ public final class ClusterFields {
   }
 
   private static RequestMix mix(ObjectReader fields, RequestMix before) {
+    boolean hasShares = Stream.of(CRITICAL, BATCH, SCANS, LOCAL).anyMatch(fields::has);
+    if (fields.has(SHOP) ? fields.yesOrNo(SHOP) : before.shop() && !hasShares) {
+      if (hasShares) {
+        fields.report(fields.place(SHOP), FileError.SHOP_WITH_SHARES.of());
+      }
+      return RequestMix.SHOP;
+    }
     int critical = share(fields, CRITICAL, before.criticalPercent(), 0);
     int batch = share(fields, BATCH, before.batchPercent(), critical);
     int scan = share(fields, SCANS, before.scanPercent(), 0);

@@ -38,10 +38,13 @@ final class DescribedSteps {
   /** A step with one more field, which has the name of the record's component. */
   static Kind of(
       CommandKind kind, Property<?> field, Function<ObjectReader, @Nullable Object> reader) {
+    return of(kind, List.of(field), step -> Arguments.NONE.with(field.name(), reader.apply(step)));
+  }
+
+  static Kind of(
+      CommandKind kind, List<Property<?>> others, Function<ObjectReader, Arguments> reader) {
     return new Kind(
-        fields(kind, List.of(field)),
-        (step, context) ->
-            read(kind, Arguments.NONE.with(field.name(), reader.apply(step)), step, context));
+        fields(kind, others), (step, context) -> read(kind, reader.apply(step), step, context));
   }
 
   private static List<Property<?>> fields(CommandKind kind, List<Property<?>> others) {

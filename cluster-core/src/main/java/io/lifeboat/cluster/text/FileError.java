@@ -41,6 +41,7 @@ public enum FileError implements Template {
   NO_MINORITY("a minority of {0} has no nodes"),
   NO_EFFECT("nothing is to happen on the links"),
   MORE_THAN_ALL("more than 100 percent together with the field before it"),
+  SHOP_WITH_SHARES("a shop cannot have criticalPercent, batchPercent, scanPercent or localPercent"),
   CHECK_TWICE("check \"{0}\" is asked for twice"),
   TASK_TWICE("task \"{0}\" is there twice"),
   NO_TASK_BEFORE("there is no task before this one"),

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.workload;
 
+import io.lifeboat.cluster.degradation.ShopMix;
 import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
@@ -54,6 +55,8 @@ public final class WorkloadGenerator {
 
   private static final int OVERLOAD_WRITE_PERCENT = 40;
 
+  private static final double GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;
+
   /** The hot key, while there is one. It is always the same. */
   private static final int HOT_KEY = 0;
 
@@ -69,12 +72,14 @@ public final class WorkloadGenerator {
 
   private WorkloadSettings settings;
   private ExtraLoad strain = ExtraLoad.NONE;
+  private @Nullable ShopMix shop;
   private boolean held;
   private boolean running;
   private boolean batched;
   private @Nullable ScheduledFuture<?> ticking;
   private long startedMicros;
   private long issued;
+  private double shopDraw;
   private long writeCount;
   private long extraIssued;
   private long hotIssued;
@@ -100,6 +105,7 @@ public final class WorkloadGenerator {
     this.settings = settings;
     this.random = new Random(seed);
     this.keyPrefix = keyPrefix;
+    updateShop();
   }
 
   public synchronized WorkloadSettings settings() {
@@ -110,6 +116,7 @@ public final class WorkloadGenerator {
   public synchronized void apply(WorkloadSettings next) {
     tick();
     settings = next;
+    updateShop();
     restart();
   }
 
@@ -118,6 +125,7 @@ public final class WorkloadGenerator {
     tick();
     int before = rate();
     strain = next;
+    updateShop();
     if (rate() != before) {
       restart();
     }
@@ -129,9 +137,15 @@ public final class WorkloadGenerator {
    * @param extraPerSecond additional operations a second, even when the load is off
    * @param hotPercent share of all operations for one key, 0 to 100
    * @param overloadPerSecond operations of all classes in place of the load; 0 for none
+   * @param searchPercent that of the overload, if it has one
    */
-  public record ExtraLoad(int extraPerSecond, int hotPercent, int overloadPerSecond) {
+  public record ExtraLoad(
+      int extraPerSecond, int hotPercent, int overloadPerSecond, @Nullable Integer searchPercent) {
     public static final ExtraLoad NONE = new ExtraLoad(0, 0, 0);
+
+    public ExtraLoad(int extraPerSecond, int hotPercent, int overloadPerSecond) {
+      this(extraPerSecond, hotPercent, overloadPerSecond, null);
+    }
   }
 
   /** The number of operations that faults have added so far. */
@@ -141,9 +155,23 @@ public final class WorkloadGenerator {
     return new ExtraCounts(extraIssued, hotIssued);
   }
 
+  private void updateShop() {
+    if (settings.classes().shop() || strain.searchPercent() != null) {
+      shop =
+          isOverload()
+              ? ShopMix.ofOverload(strain.searchPercent())
+              : ShopMix.usual(settings.writePercent());
+    } else {
+      shop = null;
+    }
+    gateway.setShop(shop != null);
+  }
+
   private int rate() {
     int usual = settings.enabled() ? settings.operationsPerSecond() : 0;
-    return (isOverload() ? strain.overloadPerSecond() : usual) + strain.extraPerSecond();
+    int overload =
+        shop == null ? strain.overloadPerSecond() : shop.rateFor(strain.overloadPerSecond());
+    return (isOverload() ? overload : usual) + strain.extraPerSecond();
   }
 
   private boolean isOverload() {
@@ -256,11 +284,10 @@ public final class WorkloadGenerator {
 
   private void issue(long lateMicros, boolean missed) {
     boolean extra = strain.extraPerSecond() > 0 && random.nextInt(rate()) < strain.extraPerSecond();
-    RequestMix mix = mix();
-    boolean allNormal = mix.criticalPercent() + mix.batchPercent() == 0;
-    RequestPriority priority = randomPriority(extra && allNormal ? BURST_PRIORITIES : mix);
+    RequestClass ofShop = shop == null ? null : nextOf(shop);
+    RequestPriority priority = ofShop == null ? randomPriority(extra) : ofShop.priority();
     if (missed || held || inFlight.get() >= inFlightLimit(priority)) {
-      gateway.recordNotSent(priority, lateMicros);
+      gateway.recordNotSent(priority, ofShop == null ? null : ofShop.kind(), lateMicros);
       return;
     }
     if (extra || isOverload()) {
@@ -271,13 +298,12 @@ public final class WorkloadGenerator {
       hotIssued++;
     }
     String key = keyPrefix + (hot ? HOT_KEY : random.nextInt(keyCount()));
-    boolean write =
-        random.nextInt(100) < (isOverload() ? OVERLOAD_WRITE_PERCENT : settings.writePercent());
-    RequestKind kind = write ? RequestKind.WRITE : randomReadKind(mix);
+    RequestKind kind = ofShop == null ? randomKind() : ofShop.kind();
     Operation operation =
         switch (kind) {
           case WRITE -> new Operation.Put(key, nextValue());
-          case SCAN -> new Operation.Scan(keyPrefix);
+          // The cost of a search is artificial, so that a large store does not make it more.
+          case SCAN -> new Operation.Scan(ofShop == null ? keyPrefix : key);
           default -> new Operation.Get(key);
         };
     openRequests.incrementAndGet();
@@ -340,7 +366,15 @@ public final class WorkloadGenerator {
     return gateway.hasImpatientClients() ? IMPATIENT_MIX : OVERLOAD_MIX;
   }
 
-  private RequestPriority randomPriority(RequestMix mix) {
+  /** Steps of the golden ratio spread evenly, so that even a rare request occurs every second. */
+  private RequestClass nextOf(ShopMix mix) {
+    shopDraw = (shopDraw + GOLDEN_RATIO) % 1;
+    return mix.requestAt(shopDraw).requestClass();
+  }
+
+  private RequestPriority randomPriority(boolean isExtra) {
+    boolean allNormal = mix().criticalPercent() + mix().batchPercent() == 0;
+    RequestMix mix = isExtra && allNormal ? BURST_PRIORITIES : mix();
     int draw = random.nextInt(100);
     if (draw < mix.criticalPercent()) {
       return RequestPriority.CRITICAL;
@@ -350,7 +384,11 @@ public final class WorkloadGenerator {
         : RequestPriority.NORMAL;
   }
 
-  private RequestKind randomReadKind(RequestMix mix) {
+  private RequestKind randomKind() {
+    if (random.nextInt(100) < (isOverload() ? OVERLOAD_WRITE_PERCENT : settings.writePercent())) {
+      return RequestKind.WRITE;
+    }
+    RequestMix mix = mix();
     int draw = random.nextInt(100);
     if (draw < mix.scanPercent()) {
       return RequestKind.SCAN;

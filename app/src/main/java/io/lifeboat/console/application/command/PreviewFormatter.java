@@ -12,6 +12,8 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.degradation.ShopMix;
+import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
@@ -184,7 +186,7 @@ final class PreviewFormatter {
               Duration.ofMillis(c.periodMs()),
               Duration.ofMillis(state.electionTimeoutMs()),
               Duration.ofMillis(2L * state.electionTimeoutMs()));
-      case NemesisCommand.Overload c -> describeOverload(c);
+      case NemesisCommand.Overload c -> describeOverload(c, state);
       case NemesisCommand.LoadBurst c ->
           state.workload().enabled()
               ? Text.of(
@@ -315,12 +317,16 @@ final class PreviewFormatter {
         CommandMsg.PREVIEW_REVERT_OF, FaultKindNames.noun(fault.kind(), fault.targets()));
   }
 
-  private static Text describeOverload(NemesisCommand.Overload load) {
+  private static Text describeOverload(NemesisCommand.Overload load, ConsoleState state) {
+    int capacity = NemesisCommand.Overload.CAPACITY;
     Text limit =
-        Text.of(
-            CommandMsg.PREVIEW_OVERLOAD,
-            NemesisCommand.Overload.CAPACITY,
-            load.requestsPerSecond());
+        state.workload().classes().shop() || load.searchPercent() != null
+            ? Text.of(
+                CommandMsg.PREVIEW_SHOP_OVERLOAD,
+                capacity,
+                ShopMix.ofOverload(load.searchPercent()).rateFor(load.requestsPerSecond()),
+                ShopRequest.SEARCH.cost())
+            : Text.of(CommandMsg.PREVIEW_OVERLOAD, capacity, load.requestsPerSecond());
     return switch (load.retries()) {
       case null -> limit;
       case NONE -> joinSentences(limit, Text.of(CommandMsg.IMPATIENT_NONE));

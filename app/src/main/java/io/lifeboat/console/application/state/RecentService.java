@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import java.util.List;
@@ -47,6 +48,10 @@ public record RecentService(Requests requests, Requests aged, Requests ended) {
 
   public RecentService only(RequestPriority priority) {
     return new RecentService(requests.only(priority), aged.only(priority), ended.only(priority));
+  }
+
+  public RecentService only(ShopRequest request) {
+    return new RecentService(requests.only(request), aged.only(request), ended.only(request));
   }
 
   public RequestCounts counts() {

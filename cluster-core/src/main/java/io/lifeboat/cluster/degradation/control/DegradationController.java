@@ -157,6 +157,11 @@ public final class DegradationController implements AutoCloseable {
       }
       bases = given.inputs()::basisOf;
       steady = hysteresis.next(given.answer().table(), context.facts.nowMicros());
+      PolicyTable withoutLoad = given.answer().withoutLoad();
+      if (wouldInvertPriorities(positions)) {
+        steady = steady.withBatchShed();
+        withoutLoad = withoutLoad.withBatchShed();
+      }
       byPolicy = Decisions.decide(steady, null, Map.of(), health);
       DecisionTable table = Decisions.decide(steady, level, positions, health);
       if (level == null && host.assumesQuorum()) {
@@ -165,10 +170,7 @@ public final class DegradationController implements AutoCloseable {
         byPolicy = SafetyFloor.holdStaleReads(byPolicy);
       }
       rules =
-          GatewayRules.of(
-              table,
-              Decisions.decide(given.answer().withoutLoad(), level, positions, health),
-              health);
+          GatewayRules.of(table, Decisions.decide(withoutLoad, level, positions, health), health);
       if (context.facts.nowMicros() - reportedMicros >= HEALTH_MICROS) {
         reportedMicros = context.facts.nowMicros();
         context.publish(new Fact.HealthMeasured(health), null);
@@ -183,6 +185,15 @@ public final class DegradationController implements AutoCloseable {
           reporter.findChangedClass(steady, rules.table()).map(bases).orElse(null);
       reporter.publish(byPolicy, rules.table(), health, basis, now);
     }
+  }
+
+  /**
+   * Refusing normal requests empties the queue. The policy would take that for the end of the
+   * overload, and give their capacity to batch requests.
+   */
+  private boolean wouldInvertPriorities(Map<DegradeSwitch, SwitchPosition> positions) {
+    return positions.get(DegradeSwitch.SHED_NORMAL) == SwitchPosition.FORCED_ON
+        && (gateway.isCapacityLimited() || health.queueDepth() > 0);
   }
 
   /** Clients that return to a working majority need not wait: it has nothing to recover from. */

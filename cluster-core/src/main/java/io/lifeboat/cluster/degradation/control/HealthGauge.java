@@ -34,7 +34,6 @@ public final class HealthGauge {
   private long diskLookedMicros = -DISK_EVERY_MICROS;
   private Gateway.RecentResults recent = new Gateway.RecentResults(0, 0, 0);
   private long recentLookedMicros = -RECENT_EVERY_MICROS;
-  private long confirmedMicros;
 
   public HealthGauge(ClusterContext context, Gateway gateway, Predicate<NodeId> isInDoubt) {
     this.context = context;
@@ -58,7 +57,7 @@ public final class HealthGauge {
             leader == null ? null : leader.node(), context.network::isLinkedToClient);
     boolean leaderKnown = leader != null && context.network.isLinkedToClient(leader.node());
     if (leaderKnown) {
-      confirmedMicros = now;
+      gateway.confirmLeader();
     }
     return new Health(
         margin >= 0,
@@ -71,7 +70,7 @@ public final class HealthGauge {
         recent.p99Millis(),
         recent.errorRate(),
         recent.samples(),
-        (now - confirmedMicros) / 1_000,
+        leaderKnown ? 0 : gateway.staleMs(),
         diskFree,
         level,
         levelAgeMillis);

@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ final class CapacityLimit implements Gateway.Sessions {
   private final Gateway.Sessions sessions;
   private final ScheduledExecutorService timer;
   private final LongSupplier nanoTime;
+  private final ToIntFunction<Operation> cost;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private volatile int perSecond;
   private double permits;
@@ -39,7 +41,15 @@ final class CapacityLimit implements Gateway.Sessions {
       long timeoutMs,
       CompletableFuture<OperationResult> result) {}
 
-  CapacityLimit(Gateway.Sessions sessions, ScheduledExecutorService timer, LongSupplier nanoTime) {
+  /**
+   * @param cost for how many requests an operation counts
+   */
+  CapacityLimit(
+      Gateway.Sessions sessions,
+      ScheduledExecutorService timer,
+      LongSupplier nanoTime,
+      ToIntFunction<Operation> cost) {
+    this.cost = cost;
     this.sessions = sessions;
     this.timer = timer;
     this.nanoTime = nanoTime;
@@ -65,6 +75,10 @@ final class CapacityLimit implements Gateway.Sessions {
   @Nullable Integer perSecond() {
     int limit = perSecond;
     return limit > 0 ? limit : null;
+  }
+
+  synchronized int waitingCount() {
+    return waiting.size();
   }
 
   @Override
@@ -105,7 +119,7 @@ final class CapacityLimit implements Gateway.Sessions {
         if (waitedMs > RequestDispatcher.maxWaitMs(next.timeoutMs)) {
           due.add(() -> next.result.complete(new OperationResult.Fail(Reason.EXPIRED)));
         } else if (permits >= 1 || perSecond == 0) {
-          permits--;
+          permits -= cost.applyAsInt(next.operation);
           due.add(() -> send(next, next.timeoutMs - waitedMs));
         } else {
           break;

@@ -12,21 +12,27 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the clients' requests by the time at which they were due. Not thread-safe. */
 final class DueRequestCounter {
   private final FactSink clock;
   private final Map<Key, Tally> tallies =
-      new TreeMap<>(Comparator.comparingLong(Key::slotMs).thenComparing(Key::priority));
+      new TreeMap<>(
+          Comparator.comparingLong(Key::slotMs)
+              .thenComparing(Key::priority)
+              .thenComparing(Key::kind, Comparator.nullsFirst(Comparator.naturalOrder())));
+  private boolean separatesKinds;
 
   /**
    * A request without an outcome.
    *
    * @param pausedMicros how long the machine had paused before it
    */
-  record OpenRequest(RequestClass request, long dueMicros, long pausedMicros, long wokeMicros) {}
+  record OpenRequest(
+      RequestClass request, Key key, long dueMicros, long pausedMicros, long wokeMicros) {}
 
-  private record Key(long slotMs, RequestPriority priority) {}
+  record Key(long slotMs, RequestPriority priority, @Nullable RequestKind kind) {}
 
   private static final class Tally {
     final Map<Long, Long> latencies = new TreeMap<>();
@@ -37,13 +43,16 @@ final class DueRequestCounter {
     long failed;
     long notKnown;
     long notSent;
+    long staleMs;
 
     DueRequests report(Key key) {
       return new DueRequests(
           key.slotMs,
           key.priority,
           new RequestCounts(due, served, fromReplica, refused, failed, notKnown, notSent),
-          new Latencies(latencies));
+          new Latencies(latencies),
+          key.kind,
+          fromReplica == 0 ? null : (Long) staleMs);
     }
   }
 
@@ -51,25 +60,34 @@ final class DueRequestCounter {
     this.clock = clock;
   }
 
-  OpenRequest recordArrival(RequestClass request, long lateMicros) {
-    long dueMicros = clock.nowMicros() - lateMicros;
-    if (request.kind() != RequestKind.ADMIN) {
-      tally(dueMicros, request.priority()).due++;
-    }
-    return new OpenRequest(request, dueMicros, clock.pausedMicros(), clock.wokeMicros());
+  /** A shop's searches and product pages have the same priority. */
+  void setSeparatesKinds(boolean separates) {
+    separatesKinds = separates;
   }
 
-  void recordNotSent(RequestPriority priority, long lateMicros) {
-    Tally tally = tally(clock.nowMicros() - lateMicros, priority);
+  OpenRequest recordArrival(RequestClass request, long lateMicros) {
+    long dueMicros = clock.nowMicros() - lateMicros;
+    Key key = keyOf(dueMicros, request.priority(), request.kind());
+    if (request.kind() != RequestKind.ADMIN) {
+      tally(key).due++;
+    }
+    return new OpenRequest(request, key, dueMicros, clock.pausedMicros(), clock.wokeMicros());
+  }
+
+  void recordNotSent(RequestPriority priority, @Nullable RequestKind kind, long lateMicros) {
+    Tally tally = tally(keyOf(clock.nowMicros() - lateMicros, priority, kind));
     tally.due++;
     tally.notSent++;
   }
 
-  void recordResult(OpenRequest open, OperationResult result) {
+  /**
+   * @param staleMs how old the data of a replica may be now
+   */
+  void recordResult(OpenRequest open, OperationResult result, long staleMs) {
     if (open.request.kind() == RequestKind.ADMIN) {
       return;
     }
-    Tally tally = tally(open.dueMicros, open.request.priority());
+    Tally tally = tally(open.key);
     long micros = clock.nowMicros() - open.dueMicros - (clock.pausedMicros() - open.pausedMicros);
     if (result instanceof OperationResult.Ok || result instanceof OperationResult.Stale) {
       tally.latencies.merge(Latencies.bucketMs(micros), 1L, Long::sum);
@@ -78,8 +96,10 @@ final class DueRequestCounter {
       return;
     }
     switch (result) {
-      case OperationResult.Stale _ when open.request.kind() != RequestKind.LOCAL_READ ->
-          tally.fromReplica++;
+      case OperationResult.Stale _ when open.request.kind() != RequestKind.LOCAL_READ -> {
+        tally.fromReplica++;
+        tally.staleMs = Math.max(tally.staleMs, staleMs);
+      }
       case OperationResult.Ok _, OperationResult.Stale _ -> tally.served++;
       case OperationResult.Fail fail when Gateway.isRefusal(fail) -> tally.refused++;
       case OperationResult.Fail _ -> tally.failed++;
@@ -87,9 +107,12 @@ final class DueRequestCounter {
     }
   }
 
-  private Tally tally(long dueMicros, RequestPriority priority) {
-    return tallies.computeIfAbsent(
-        new Key(DueRequests.slotMsOf(dueMicros), priority), key -> new Tally());
+  private Key keyOf(long dueMicros, RequestPriority priority, @Nullable RequestKind kind) {
+    return new Key(DueRequests.slotMsOf(dueMicros), priority, separatesKinds ? kind : null);
+  }
+
+  private Tally tally(Key key) {
+    return tallies.computeIfAbsent(key, _ -> new Tally());
   }
 
   /** What was counted since the last call, the oldest slot first. */

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.degradation.BuiltInPolicy;
 import io.lifeboat.cluster.degradation.Decision;
 import io.lifeboat.cluster.degradation.DecisionTable;
 import io.lifeboat.cluster.degradation.GatewayRules;
+import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.degradation.gateway.DueRequestCounter.OpenRequest;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
@@ -21,6 +22,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.cluster.model.Treatment;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
@@ -52,6 +54,7 @@ public final class Gateway {
   private final RequestDispatcher dispatcher;
   private final StaleReads staleReads;
   private final CapacityLimit capacity;
+  private final CapacityLimit replicaCapacity;
   private final ImpatientClients impatient;
   private final Breaker breaker;
   private final WaitingRequests waitingRequests;
@@ -62,6 +65,8 @@ public final class Gateway {
       GatewayRules.strict(DecisionTable.of(BuiltInPolicy.fullServiceTable()));
   private volatile boolean limited;
   private volatile boolean prioritizes;
+  private volatile boolean isShop;
+  private volatile long confirmedMicros;
   private boolean quietReported;
   private long retriesTold;
 
@@ -121,10 +126,12 @@ public final class Gateway {
     this.breaker =
         new Breaker(clocks.wall(), view -> facts.offer(OBSERVER, new Fact.BreakerChanged(view)));
     this.waitingRequests = new WaitingRequests(WaitingRequests.PATIENCE_MS, clocks.nanos());
-    this.capacity = new CapacityLimit(sessions, timer, clocks.nanos());
+    this.capacity = new CapacityLimit(sessions, timer, clocks.nanos(), this::costOf);
+    this.replicaCapacity =
+        new CapacityLimit((read, _) -> staleReads.read(read), timer, clocks.nanos(), this::costOf);
     this.impatient = new ImpatientClients(timer);
     this.direct = withLatencyMeasurement(capacity);
-    this.staleReads = read -> SafeCalls.call(() -> staleReads.read(read));
+    this.staleReads = read -> SafeCalls.call(() -> replicaCapacity.submit(read, timeoutMs));
     this.dispatcher =
         new RequestDispatcher(
             direct,
@@ -208,9 +215,40 @@ public final class Gateway {
     }
   }
 
-  /** Limits the requests per second that reach the cluster; 0 for no limit. */
+  /**
+   * Limits the requests per second that reach the leader; 0 for no limit. With a shop's load, the
+   * replicas together answer as many.
+   */
   public void limitCapacity(int requestsPerSecond) {
     capacity.set(requestsPerSecond);
+    replicaCapacity.set(isShop ? requestsPerSecond : 0);
+  }
+
+  public boolean isCapacityLimited() {
+    return capacity.perSecond() != null;
+  }
+
+  /** Sets whether the load is a shop's, whose requests differ in cost and are counted apart. */
+  public void setShop(boolean on) {
+    synchronized (this) {
+      isShop = on;
+      dueRequests.setSeparatesKinds(on);
+    }
+    replicaCapacity.set(on ? Objects.requireNonNullElse(capacity.perSecond(), 0) : 0);
+  }
+
+  private int costOf(Operation operation) {
+    return isShop && operation instanceof Operation.Scan ? ShopRequest.SEARCH.cost() : 1;
+  }
+
+  /** Call this whenever the clients reach a leader with a quorum, which keeps the replicas new. */
+  public void confirmLeader() {
+    confirmedMicros = facts.nowMicros();
+  }
+
+  /** How old the data of a replica may be. */
+  public long staleMs() {
+    return (facts.nowMicros() - confirmedMicros) / 1_000;
   }
 
   /** Makes the load's clients impatient; null makes them wait for every answer. */
@@ -284,7 +322,7 @@ public final class Gateway {
       if (refusal != null) {
         operations.record(operation, refusal, startMicros, startMicros, servedTerm);
         counts.recordResult(request, refusal, 0);
-        dueRequests.recordResult(open, refusal);
+        dueRequests.recordResult(open, refusal, 0);
         return CompletableFuture.completedFuture(refusal);
       }
       if (now.table().treatment(request) == Treatment.QUEUED) {
@@ -310,8 +348,9 @@ public final class Gateway {
   }
 
   /** Counts a request that was due this long ago, and that its client has skipped. */
-  public synchronized void recordNotSent(RequestPriority priority, long lateMicros) {
-    dueRequests.recordNotSent(priority, lateMicros);
+  public synchronized void recordNotSent(
+      RequestPriority priority, @Nullable RequestKind kind, long lateMicros) {
+    dueRequests.recordNotSent(priority, kind, lateMicros);
   }
 
   private static OperationResult.@Nullable Fail refusal(Decision decision, Operation operation) {
@@ -362,6 +401,7 @@ public final class Gateway {
       RequestClass request, Operation operation, Decision decision) {
     if (isForReplica(request, operation)) {
       return dispatcher.hasSpareCapacity()
+              && replicaCapacity.waitingCount() < RequestDispatcher.IN_FLIGHT
           ? staleReads.read(operation)
           : degrade(operation, decision);
     }
@@ -408,7 +448,7 @@ public final class Gateway {
     inFlight--;
     long now = facts.nowMicros();
     counts.recordResult(open.request(), result, now - startMicros);
-    dueRequests.recordResult(open, result);
+    dueRequests.recordResult(open, result, staleMs());
     noteFirstWrite(operation, result);
     operations.record(operation, result, startMicros, now, servedTerm);
     if (result.isServed()) {
@@ -446,6 +486,7 @@ public final class Gateway {
     dispatcher.close();
     waitingRequests.close();
     capacity.failWaiting(Reason.CLOSED);
+    replicaCapacity.failWaiting(Reason.CLOSED);
   }
 
   /** The figures of each priority since the start. */
@@ -454,11 +495,12 @@ public final class Gateway {
   }
 
   /**
-   * How many requests wait for a session. Requests that wait until their class is served again are
-   * not included: they are not a sign of overload, and the policy must not react to them.
+   * How many requests wait for a session or a replica. Requests that wait until their class is
+   * served again are not included: they are not a sign of overload, and the policy must not react
+   * to them.
    */
   public int queueDepth() {
-    int depth = 0;
+    int depth = replicaCapacity.waitingCount();
     for (RequestPriority priority : RequestPriority.values()) {
       depth += dispatcher.queueDepth(priority);
     }

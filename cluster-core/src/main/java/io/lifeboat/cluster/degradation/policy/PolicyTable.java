@@ -2,6 +2,7 @@ package io.lifeboat.cluster.degradation.policy;
 
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -31,6 +32,14 @@ public record PolicyTable(Map<RequestClass, Treatment> treatments) {
       treatments.put(request, policy.decide(request, health));
     }
     return new PolicyTable(treatments);
+  }
+
+  public PolicyTable withBatchShed() {
+    Map<RequestClass, Treatment> next = new LinkedHashMap<>(treatments);
+    next.replaceAll(
+        (request, treatment) ->
+            request.priority() == RequestPriority.BATCH ? Treatment.SHED : treatment);
+    return new PolicyTable(next);
   }
 
   public Treatment treatment(RequestClass request) {

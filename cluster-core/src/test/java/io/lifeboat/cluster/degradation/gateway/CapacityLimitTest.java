@@ -33,12 +33,25 @@ class CapacityLimitTest {
             return CompletableFuture.completedFuture(OK);
           },
           timer,
-          nanos::get);
+          nanos::get,
+          operation -> operation instanceof Operation.Scan ? 10 : 1);
 
   private List<CompletableFuture<OperationResult>> submit(int count) {
     return IntStream.range(0, count)
         .mapToObj(i -> limit.submit(new Operation.Get("k" + i), TIMEOUT_MS))
         .toList();
+  }
+
+  @Test
+  void costlyRequestTakesTheCapacityOfSeveral() {
+    limit.set(100);
+    for (int i = 0; i < 50; i++) {
+      var _ = limit.submit(new Operation.Scan("k"), TIMEOUT_MS);
+    }
+
+    pass(1_000, 20);
+
+    assertThat(sent).hasSizeBetween(10, 11);
   }
 
   private void pass(long ms, long stepMs) {

@@ -105,7 +105,7 @@ public record CommandText(Text name, Text request) {
             MESSAGE_ACTIONS.text(c.action(), message),
             Text.of(CommandMsg.DO_ACT, KindNames.verb(c.action()), message));
       }
-      case NemesisCommand.Overload(double factor, _, RetryMode retries) when retries != null ->
+      case NemesisCommand.Overload(double factor, _, RetryMode retries, _) when retries != null ->
           new CommandText(
               Text.of(
                   CommandMsg.ACTION_OVERLOAD_RETRIES,

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.reducer;
 
+import com.google.common.collect.Lists;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.ClassFigures;
@@ -61,14 +62,16 @@ final class GatewayFiguresMerger {
         later.capacity());
   }
 
-  /** Beyond the limit, requests go to the last slot of their priority, so that none is lost. */
+  /** Beyond the limit, requests go to the last slot of their class, so that none is lost. */
   private static List<DueRequests> sum(List<DueRequests> earlier, List<DueRequests> later) {
     List<DueRequests> all = new ArrayList<>(earlier);
     for (DueRequests news : later) {
       int place =
           all.size() < MAX_REPORTS
               ? -1
-              : all.stream().map(DueRequests::priority).toList().lastIndexOf(news.priority());
+              : Lists.transform(
+                      all, each -> each.priority() == news.priority() && each.kind() == news.kind())
+                  .lastIndexOf(true);
       if (place < 0) {
         all.add(news);
       } else {
@@ -79,7 +82,9 @@ final class GatewayFiguresMerger {
                 last.slotMs(),
                 last.priority(),
                 last.counts().plus(news.counts()),
-                last.latencies().plus(news.latencies())));
+                last.latencies().plus(news.latencies()),
+                last.kind(),
+                news.staleMs() == null ? last.staleMs() : news.staleMs()));
       }
     }
     return all;

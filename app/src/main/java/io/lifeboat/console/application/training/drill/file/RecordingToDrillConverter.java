@@ -11,7 +11,6 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
@@ -79,6 +78,9 @@ public final class RecordingToDrillConverter {
       }
       reducer = reducer.next(record);
     }
+    if (reducer.state().workload().classes().shop()) {
+      cluster.put("workload", Map.of("shop", true));
+    }
     return broken.isEmpty() || cluster.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -143,8 +145,11 @@ public final class RecordingToDrillConverter {
               .parameters()
               .forEach(each -> step.put(each.name(), arguments.values().get(each.name())));
     }
-    if (command instanceof NemesisCommand.Overload(_, _, RetryMode retries) && retries != null) {
-      step.put("retries", EnumNames.kebabCase(retries));
+    if (command instanceof NemesisCommand.Overload load) {
+      Optional.ofNullable(load.retries())
+          .ifPresent(mode -> step.put("retries", EnumNames.kebabCase(mode)));
+      Optional.ofNullable(load.searchPercent())
+          .ifPresent(share -> step.put("searchPercent", share));
     }
     long durationMs = command instanceof NemesisCommand.Inject fault ? fault.durationMs() : 0;
     boolean addsLoad = kind == CommandKind.LOAD_BURST || kind == CommandKind.OVERLOAD;
