@@ -1,0 +1,114 @@
+package io.lifeboat.console.application.state;
+
+import io.lifeboat.cluster.account.Requests;
+import io.lifeboat.cluster.degradation.ShopRequest;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.console.application.state.timeline.FaultSpan;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.ShopMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * What a customer of the shop gets of one request, by the outcomes of three seconds.
+ *
+ * @param failedPercent the share without an answer
+ * @param medianMs that of the answers; 0 without any
+ * @param staleMs how old the data of the replicas' answers may have been
+ */
+public record CustomerExperience(
+    ShopRequest request, Standing standing, int failedPercent, long medianMs, long staleMs) {
+  private static final KeysByName<ShopRequest> NAMES =
+      KeysByName.of(ShopRequest.class, ShopMsg.class, "name-*");
+
+  private static final int WORKING_PERCENT = 95;
+  private static final int GONE_PERCENT = 10;
+
+  /** From the best to the worst. */
+  public enum Standing {
+    NO_REQUESTS,
+    WORKS,
+    OLD_DATA,
+    SLOW,
+    PARTLY_FAILS,
+    NOT_AVAILABLE;
+
+    public boolean isServed() {
+      return this == WORKS || this == OLD_DATA || this == SLOW;
+    }
+  }
+
+  /** One for each request of the shop; none with another load, or without any. */
+  public static List<CustomerExperience> now(ConsoleState state) {
+    return allOf(RecentService.of(state));
+  }
+
+  /** The same just before an operator last changed a setting, or a fault started or ended. */
+  public static List<CustomerExperience> beforeLastChange(ConsoleState state) {
+    long changeMicros =
+        LongStream.concat(
+                state.degradation().gateway().lastOperatorFlip().stream()
+                    .mapToLong(DegradationState.Flip::atMicros),
+                state.timeline().faultsWithin(0, Long.MAX_VALUE).stream()
+                    .mapToLong(CustomerExperience::lastChangeOf))
+            .max()
+            .orElse(0);
+    Requests before =
+        state.client().account().between(changeMicros - RecentService.WINDOW_MICROS, changeMicros);
+    return allOf(new RecentService(before, before, before));
+  }
+
+  private static long lastChangeOf(FaultSpan fault) {
+    Long ended = fault.toMicros();
+    return ended == null ? fault.fromMicros() : ended;
+  }
+
+  private static List<CustomerExperience> allOf(RecentService recent) {
+    return recent.requests().shop().isEmpty()
+        ? List.of()
+        : Stream.of(ShopRequest.values()).map(each -> of(each, recent.only(each))).toList();
+  }
+
+  private static CustomerExperience of(ShopRequest request, RecentService recent) {
+    if (recent.judged() == 0) {
+      return new CustomerExperience(request, Standing.NO_REQUESTS, 0, 0, 0);
+    }
+    // Behind a long queue, only requests from before these seconds have ended.
+    Requests outcomes = recent.isBehind() ? recent.ended() : recent.requests();
+    RequestCounts counts = outcomes.counts();
+    int served = (int) recent.servedPercent();
+    long medianMs = outcomes.latencies().percentileMs(50).orElse(0);
+    Standing standing;
+    if (served < GONE_PERCENT) {
+      standing = Standing.NOT_AVAILABLE;
+    } else if (served < WORKING_PERCENT) {
+      standing = counts.notServed() == 0 ? Standing.SLOW : Standing.PARTLY_FAILS;
+    } else if (medianMs > Requests.LATE_MS) {
+      standing = Standing.SLOW;
+    } else {
+      standing = 2 * counts.fromReplica() > counts.answered() ? Standing.OLD_DATA : Standing.WORKS;
+    }
+    return new CustomerExperience(request, standing, 100 - served, medianMs, outcomes.staleMs());
+  }
+
+  public static Text nameOf(ShopRequest request) {
+    return NAMES.text(request);
+  }
+
+  /** A few words in lower case, such as "works, 40 ms". */
+  public Text describe() {
+    return switch (standing) {
+      case NO_REQUESTS -> Text.of(ShopMsg.NO_REQUESTS);
+      case WORKS -> Text.of(ShopMsg.WORKS, medianMs);
+      case OLD_DATA -> Text.of(ShopMsg.OLD_DATA, Math.max(1, Math.ceilDiv(staleMs, 100)) / 10.0);
+      case SLOW ->
+          medianMs > Requests.LATE_MS
+              ? Text.of(ShopMsg.SLOW, medianMs / 1_000.0)
+              : Text.of(ShopMsg.SOME_WAIT);
+      case PARTLY_FAILS -> Text.of(ShopMsg.PARTLY_FAILS, failedPercent);
+      case NOT_AVAILABLE -> Text.of(ShopMsg.NOT_AVAILABLE);
+    };
+  }
+}
