@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.text;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.lang.reflect.RecordComponent;
@@ -97,7 +98,10 @@ public final class JsonMappers {
             DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
   }
 
-  /** Record components without {@code @Nullable} must be present and not null. */
+  /**
+   * Record components must be present and not null, unless they are nullable or left out by
+   * default.
+   */
   private static final class NullMarkedRecords extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;
 
@@ -126,8 +130,10 @@ public final class JsonMappers {
     }
 
     private static boolean isNullable(RecordComponent component) {
+      JsonInclude included = component.getAccessor().getAnnotation(JsonInclude.class);
       // Released recordings have no explanations; their records derive them from the sentence.
       return component.getType() == Phrase.class
+          || (included != null && included.value() == JsonInclude.Include.NON_DEFAULT)
           || component.getAnnotatedType().isAnnotationPresent(Nullable.class);
     }
   }
