@@ -8,6 +8,7 @@ import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.healing.PlanStep;
 import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
@@ -63,6 +64,15 @@ final class StatusJson {
           .put("priority", kebabCase(alarm.priority()))
           .put("cleared", alarm.clearedMicros() != null)
           .put("title", messages.format(alarm.title()));
+    }
+    ObjectNode customers = root.putObject("customers");
+    for (CustomerExperience each : CustomerExperience.now(state)) {
+      customers
+          .putObject(kebabCase(each.request()))
+          .put("standing", kebabCase(each.standing()))
+          .put("failedPercent", each.failedPercent())
+          .put("medianMs", each.medianMs())
+          .put("staleMs", each.staleMs());
     }
     ArrayNode steps = root.putArray("plan");
     for (PlanStep step : RecoveryPlan.of(state).steps()) {

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.healing.PlanStep;
 import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ReplicaChecksum;
@@ -17,6 +18,7 @@ import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.PlanMsg;
+import io.lifeboat.console.application.text.ShopMsg;
 import io.lifeboat.console.application.text.TerminalMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -78,8 +80,21 @@ final class StatusTable {
                       ? alarm.title()
                       : Text.of(TerminalMsg.CLEARED, alarm.title())));
     }
+    lines.addAll(describeCustomers(CustomerExperience.now(state), messages));
     lines.addAll(describePlan(RecoveryPlan.of(state), messages));
     return String.join("\n", lines);
+  }
+
+  private static List<String> describeCustomers(List<CustomerExperience> all, Messages messages) {
+    List<String> lines =
+        new ArrayList<>(all.isEmpty() ? List.of() : List.of("", messages.get(ShopMsg.TITLE)));
+    for (CustomerExperience each : all) {
+      lines.add(
+          "  "
+              + messages.get(
+                  ShopMsg.NAMED, CustomerExperience.nameOf(each.request()), each.describe()));
+    }
+    return lines;
   }
 
   private static List<String> describePlan(RecoveryPlan plan, Messages messages) {

@@ -34,6 +34,7 @@ final class ClientsHeadline {
     RecentService recent = RecentService.of(state);
     return WriteRefusal.of(state)
         .map(refusal -> refusal.sentence(state.ledger().symptomsOnly()))
+        .or(() -> ShopHeadline.describe(state).filter(_ -> TrafficHeadline.isStrained(state)))
         .or(() -> TrafficHeadline.describeLosses(state, recent))
         .orElseGet(() -> describe(recent, state));
   }
