@@ -116,7 +116,8 @@ final class CaptionClaims {
           List.of(
               traffic(traffic -> !traffic.hasLimits()),
               OVERLOADED.and(traffic(traffic -> traffic.isCongested() && !traffic.hasLimits())),
-              SHED,
+              SHED.and(traffic(traffic -> !traffic.hasLimits() && traffic.isCoping())),
+              SHED.and(traffic(traffic -> traffic.of(RequestPriority.BATCH).served() > 0)),
               OVERLOADED.and(traffic(traffic -> traffic.total().stale() > 0)),
               FULL_SERVICE,
               STOPPED,

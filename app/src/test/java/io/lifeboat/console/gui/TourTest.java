@@ -12,6 +12,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.text.Language;
@@ -84,6 +85,7 @@ class TourTest extends GuiTest {
     ClusterConfig config =
         ClusterConfig.defaults(7)
             .withEngine(engine)
+            .withWorkload(WorkloadSettings.SHOP)
             .withTolerance(ToleranceLevel.MEDIUM)
             .withPolicy(
                 BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA));
@@ -163,10 +165,14 @@ class TourTest extends GuiTest {
     click("quick-overload");
     reach(12, "critical requests time out", TRAFFIC);
     assertThat(state().degradation().tolerance()).isEqualTo(ToleranceLevel.LOW);
+    click("degrade-shed-batch");
+    reach(13, "Checkouts succeed again", TRAFFIC);
     click("tolerance-medium");
-    reach(13, "critical requests are served", TRAFFIC);
+    reach(13, "hand it to the policy", TRAFFIC);
+    click("degrade-shed-batch");
+    reach(14, "critical requests are served", TRAFFIC);
     click("heal-all");
-    reach(14, "That was the tour", List.of("flow"));
+    reach(15, "That was the tour", List.of("flow"));
     click("tour-next");
   }
 

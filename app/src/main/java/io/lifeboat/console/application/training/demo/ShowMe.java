@@ -12,7 +12,7 @@ public enum ShowMe {
   LOST_QUORUM("a-leader-dies", 1, 8),
   PARTITION("a-network-breaks", 1, 8),
   CORRUPTION("three-mechanisms", 1, 5),
-  OVERLOAD("doing-less-on-purpose", 1, 5);
+  OVERLOAD("doing-less-on-purpose", 1, 6);
 
   private static final KeysByName<ShowMe> TITLES =
       KeysByName.of(ShowMe.class, SubjectMsg.class, "show-*");

@@ -2,9 +2,11 @@ package io.lifeboat.console.application.training.tour;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
@@ -37,6 +39,7 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
     POLICY_OFF,
     OVERLOAD,
     QUEUED,
+    SWITCHED,
     SHED,
     DONE;
 
@@ -77,7 +80,7 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
       // The killed node must still be started.
       case REPLAY, VOTES -> withStep(Step.RESTART);
       case KILL, RESTART -> startDegradation(state);
-      case POLICY_OFF, OVERLOAD, QUEUED, SHED, DONE -> withStep(Step.DONE);
+      case POLICY_OFF, OVERLOAD, QUEUED, SWITCHED, SHED, DONE -> withStep(Step.DONE);
     };
   }
 
@@ -125,15 +128,26 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
           state.nodes().stream().allMatch(ObservedNode::canParticipate) ? skip(state) : this;
       case POLICY_OFF -> hasPolicy ? this : withStep(Step.OVERLOAD);
       case OVERLOAD -> isOverloaded ? withStep(Step.QUEUED) : this;
-      case QUEUED -> {
+      case QUEUED, SWITCHED -> {
         if (!isOverloaded) {
           yield withStep(Step.OVERLOAD);
         }
-        yield hasPolicy ? withStep(Step.SHED) : this;
+        if (isBatchShedByHand(state)) {
+          yield withStep(Step.SWITCHED);
+        }
+        yield withStep(hasPolicy ? Step.SHED : Step.QUEUED);
       }
       case SHED -> isOverloaded ? this : withStep(Step.DONE);
       case WELCOME, REPAIRED, ELECTED, VOTES, DONE -> this;
     };
+  }
+
+  private static boolean isBatchShedByHand(ConsoleState state) {
+    return state
+        .degradation()
+        .switchOf(DegradeSwitch.SHED_BATCH)
+        .filter(each -> each.position() == SwitchPosition.FORCED_ON)
+        .isPresent();
   }
 
   /** The level that turns the policy on again. */

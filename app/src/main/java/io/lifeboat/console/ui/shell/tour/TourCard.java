@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.TrafficSummary;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param subjects the ids of the nodes that the card must leave free, besides its target
  */
 record TourCard(Text text, @Nullable String target, List<String> subjects) {
+  private static final String SHED_BATCH = "degrade-shed-batch";
   private static final List<String> RING = List.of("status-band", "overview", "fault-strip");
   private static final List<String> REPLICAS = List.of("status-band", "replica-view", "break-it");
   private static final List<String> TRAFFIC =
@@ -72,7 +74,8 @@ record TourCard(Text text, @Nullable String target, List<String> subjects) {
       case RESTART -> new TourCard(Text.of(TourMsg.RESTORE, killed), "heal-all", RING);
       case POLICY_OFF -> new TourCard(Text.of(TourMsg.POLICY_OFF), "tolerance-low", TRAFFIC);
       case OVERLOAD -> new TourCard(Text.of(TourMsg.OVERLOAD), "quick-overload", RING);
-      case QUEUED -> withoutPolicy(current, state);
+      case QUEUED -> withoutSwitch(state);
+      case SWITCHED -> withSwitch(current, state);
       case SHED -> withPolicy(state);
       case DONE -> new TourCard(Text.of(TourMsg.DONE), null, List.of("status-band", "flow"));
     };
@@ -94,28 +97,41 @@ record TourCard(Text text, @Nullable String target, List<String> subjects) {
                     members));
   }
 
-  /** Asks for the policy only when the user has seen why it is needed. */
-  private static TourCard withoutPolicy(Tour current, ConsoleState state) {
+  /** Asks for the switch only when the user has seen why it is needed. */
+  private static TourCard withoutSwitch(ConsoleState state) {
     boolean suffers =
         TrafficSummary.of(state).filter(TrafficSummary::starvesCriticalRequests).isPresent();
     return suffers
-        ? new TourCard(
-            Text.of(TourMsg.TIMED_OUT, DegradationFormatter.of(current.levelWithPolicy())),
-            "tolerance-" + current.levelWithPolicy().name().toLowerCase(Locale.ROOT),
-            TRAFFIC)
+        ? new TourCard(Text.of(TourMsg.TIMED_OUT), SHED_BATCH, TRAFFIC)
         : new TourCard(Text.of(TourMsg.QUEUED), null, TRAFFIC);
   }
 
-  /** Says that critical requests are served only when they are. */
+  /** The policy takes over before the switch is released, so that the queue does not return. */
+  private static TourCard withSwitch(Tour current, ConsoleState state) {
+    if (state.degradation().lowTolerance().isEmpty()) {
+      return new TourCard(Text.of(TourMsg.RELEASE), SHED_BATCH, TRAFFIC);
+    }
+    ToleranceLevel level = current.levelWithPolicy();
+    return copes(state)
+        ? new TourCard(
+            Text.of(TourMsg.SWITCHED, DegradationFormatter.of(level)),
+            "tolerance-" + level.name().toLowerCase(Locale.ROOT),
+            TRAFFIC)
+        : new TourCard(Text.of(TourMsg.SWITCH_ON), null, TRAFFIC);
+  }
+
   private static TourCard withPolicy(ConsoleState state) {
-    boolean copes =
-        TrafficSummary.of(state)
-            .filter(each -> each.total().refused() > 0)
-            .map(each -> each.of(RequestPriority.CRITICAL))
-            .filter(each -> each.served() > 0 && each.served() >= 0.95 * each.ended())
-            .isPresent();
-    return copes
+    return copes(state)
         ? new TourCard(Text.of(TourMsg.SHED), "heal-all", TRAFFIC)
         : new TourCard(Text.of(TourMsg.POLICY_ON), null, TRAFFIC);
+  }
+
+  /** A card says that critical requests are served only when they are. */
+  private static boolean copes(ConsoleState state) {
+    return TrafficSummary.of(state)
+        .filter(each -> each.total().refused() > 0)
+        .map(each -> each.of(RequestPriority.CRITICAL))
+        .filter(each -> each.served() > 0 && each.served() >= 0.95 * each.ended())
+        .isPresent();
   }
 }
