@@ -75,7 +75,7 @@ class ClientsTabTest extends GuiTest {
 
     click("show-degradation");
     await("the stream", () -> textOf("outcome-not-sent").equals("40 / s"));
-    assertThat(textOf("critical-served")).isEqualTo("20 %");
+    assertThat(textOf("critical-served")).isEqualTo("75 % fail");
     assertNothingIsCut("clients-streams");
   }
 

@@ -2,12 +2,14 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
 import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.command.SwitchCommand.SetTolerance;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestMix;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -114,6 +116,60 @@ class DegradationTest extends GuiTest {
 
     awaitAsked(DegradeSwitch.SHED_BATCH, SwitchPosition.FORCED_ON, true);
     await("said", () -> textOf("degrade-shed-batch-line").contains("on this gateway only"));
+  }
+
+  @Test
+  void shedNormalTakesShedBatchAlongAndGivesItBack() {
+    click("degrade-shed-normal");
+
+    await("batch", () -> textOf("degrade-shed-batch-line").equals("On together with Shed normal"));
+    await("normal", () -> textOf("degrade-shed-normal-line").startsWith("On by you"));
+
+    click("degrade-shed-normal");
+
+    awaitAsked(DegradeSwitch.SHED_NORMAL, SwitchPosition.AUTO, false);
+    awaitAsked(DegradeSwitch.SHED_BATCH, SwitchPosition.AUTO, false);
+  }
+
+  @Test
+  void searchFlipsSwitchesAsThePageDoes() {
+    openByPalette("Force “shed normal” on");
+
+    await("batch", () -> textOf("degrade-shed-batch-line").equals("On together with Shed normal"));
+  }
+
+  @Test
+  void highAnnouncesTlsBeforeItIsChosen() {
+    cluster.tell(new Fact.ToleranceChanged(ToleranceLevel.LOW));
+    await("Low", () -> textOf("tolerance-line").endsWith("You flip the switches."));
+
+    hover("tolerance-high");
+
+    await("High", () -> textOf("tolerance-line").startsWith("High turns on TLS"));
+    assertThat(cluster.asked()).isEmpty();
+  }
+
+  @Test
+  void usualLoadOffersTheShop() throws Exception {
+    assertThat(textOf("customer-title")).isEqualTo("What clients get");
+    click("open-usual-load");
+    await("the choice", () -> isThere("workload-mix"));
+
+    choose("workload-mix", 0);
+
+    await(
+        "asked",
+        () ->
+            cluster.asked().stream()
+                .anyMatch(
+                    each ->
+                        each instanceof SetWorkload set
+                            && set.settings().classes().equals(RequestMix.SHOP)));
+    cluster.tell(new Fact.WorkloadChanged(state().workload().withMix(RequestMix.SHOP)));
+    await("its shares", () -> textOf("workload-shares").startsWith("Writes are checkouts."));
+    await(
+        "its cards",
+        () -> textOf("customer-title").equals("What a customer sees") && isThere("search-served"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.Pacing;
 import io.lifeboat.console.application.classroom.JavaProcess;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
@@ -169,7 +170,6 @@ class ManualPictures extends GuiTest {
     letRun(20);
     click("tolerance-medium");
     letRun(20);
-    take("degradation");
     takePage("policies");
     heal();
     click("show-cluster");
@@ -196,6 +196,24 @@ class ManualPictures extends GuiTest {
     click("present-free");
     await("the stage", () -> isThere("stage-figures"));
     take("presenting");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void capturesShedBatch(Language language) throws Exception {
+    this.language = language;
+    openConsole(FIVE.withWorkload(WorkloadSettings.SHOP));
+    size(1440, 900);
+    click("show-degradation");
+    click("tolerance-low");
+    click("show-cluster");
+    click("quick-overload");
+    click("show-degradation");
+    letRun(15);
+    click("degrade-shed-batch");
+    await("checkout", () -> textOf("critical-served").startsWith(words("works", "正常")));
+    letRun(6);
+    take("degradation");
   }
 
   @Test

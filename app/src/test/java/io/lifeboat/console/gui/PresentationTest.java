@@ -351,7 +351,7 @@ class PresentationTest extends GuiTest {
     await("the replicas", () -> isThere("stage-replicas") && !isThere("node-n1"));
     press(KeyCode.TAB);
     await("the traffic", () -> isThere("stage-traffic"));
-    press(KeyCode.DIGIT2);
+    press(KeyCode.DIGIT1);
     press(KeyCode.TAB);
     await("the ring", () -> isThere("node-n1") && isThere("stage-logs"));
     for (KeyCode key : List.of(KeyCode.W, KeyCode.D, KeyCode.O, KeyCode.X)) {

@@ -50,6 +50,10 @@ class TrafficWindowTest extends GuiTest {
     return digits.isEmpty() ? -1 : Long.parseLong(digits);
   }
 
+  private long failedPercent(String id) {
+    return textOf(id).endsWith("% fail") ? figure(id) : 0;
+  }
+
   private double refusedScans() {
     return TrafficSummary.of(state())
         .map(
@@ -65,7 +69,11 @@ class TrafficWindowTest extends GuiTest {
         "the policy's handling",
         () ->
             textOf("degrade-shed-batch-line").startsWith("On by the policy")
-                && textOf("critical-served").equals("100 %")
+                && textOf("critical-served").startsWith("works")
+                && TrafficSummary.of(state())
+                    .map(traffic -> traffic.of(RequestPriority.CRITICAL))
+                    .filter(rates -> rates.served() == rates.ended())
+                    .isPresent()
                 && figure("outcome-stale") == 0
                 && figure("outcome-refused") > 200);
   }
@@ -130,9 +138,14 @@ class TrafficWindowTest extends GuiTest {
   void eachSwitchChangesAFigure() {
     awaitSheddingInBand();
     flipAndUndo("stale-reads", "replicas answer", () -> figure("outcome-stale") > 100);
-    flipAndUndo("read-only", "critical writes fail", () -> figure("critical-served") < 80);
+    flipAndUndo("read-only", "critical writes fail", () -> failedPercent("critical-served") > 20);
     flipAndUndo(
-        "pause-scans", "scans fail", () -> refusedScans() > 0 && figure("critical-served") < 100);
+        "pause-scans",
+        "scans fail",
+        () ->
+            refusedScans() > 0
+                && isThere("chip-switch-pause-scans")
+                && textOf("degrade-pause-scans-line").matches(".*frees [1-9].*"));
     flipAtFullLoad(() -> flip("shed-normal"), () -> undo("shed-normal"));
     await(
         "normal requests fail",
@@ -140,7 +153,11 @@ class TrafficWindowTest extends GuiTest {
             TrafficSummary.of(state())
                 .filter(traffic -> traffic.of(RequestPriority.NORMAL).served() == 0)
                 .isPresent());
-    await("the earlier figure", () -> textOf("critical-latency-before").startsWith("Before"));
+    await(
+        "the earlier figure",
+        () ->
+            textOf("normal-served").equals("not available")
+                && textOf("normal-served-before").matches("before: (works|slow).*"));
     undo("shed-normal");
     click("degrade-shed-batch");
     await("a full queue", () -> isThere("chip-reason-2") && !isThere("chip-switch-shed-batch"));
@@ -185,7 +202,9 @@ class TrafficWindowTest extends GuiTest {
 
   private void chooseLow() {
     click("tolerance-low");
-    await("timeouts", () -> figure("outcome-timed-out") > 250 && figure("critical-served") < 70);
+    await(
+        "timeouts",
+        () -> figure("outcome-timed-out") > 250 && failedPercent("critical-served") > 30);
   }
 
   private void chooseMedium() {
@@ -203,12 +222,7 @@ class TrafficWindowTest extends GuiTest {
 
     assertThat(state().events())
         .noneMatch(event -> event.title().key() == DegradationMsg.BREAKER_OPENS);
-    await(
-        "the figures of Low",
-        () ->
-            figure("critical-served-before") >= 1
-                && figure("critical-served-before") <= 80
-                && textOf("critical-latency-before").matches("Before: \\d\\.\\d s"));
+    await("the figures of Low", () -> failedPercent("critical-served-before") >= 20);
     shot("traffic-medium");
     press(KeyCode.SHORTCUT, KeyCode.P);
     await("the stage", () -> isThere("stage-logs"));

@@ -88,7 +88,7 @@ final class DegradationChecks {
    * A command that goes through Raft needs a quorum. While the state is unknown, the cluster
    * decides.
    */
-  private static Availability checkReplicable(boolean local, ConsoleState state) {
+  static Availability checkReplicable(boolean local, ConsoleState state) {
     boolean lost = state.service().voters() > 0 && state.service().margin() < 0;
     Topology topology = state.topology();
     boolean outOfReach =

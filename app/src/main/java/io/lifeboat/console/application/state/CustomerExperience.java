@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.account.Requests;
+import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
@@ -47,6 +48,32 @@ public record CustomerExperience(
 
   /** The same just before an operator last changed a setting, or a fault started or ended. */
   public static List<CustomerExperience> beforeLastChange(ConsoleState state) {
+    return allOf(serviceBeforeLastChange(state));
+  }
+
+  /** Whether the load is a shop's. An overload can make it one, whatever the usual load is. */
+  public static boolean isShop(ConsoleState state) {
+    List<ServiceAccount.Slot> slots = state.client().account().slots();
+    return state.workload().classes().shop()
+        || (!slots.isEmpty() && !slots.getLast().requests().shop().isEmpty());
+  }
+
+  /** For any load. Each request of the shop stands for all requests of its priority. */
+  public static List<CustomerExperience> byPriority(ConsoleState state) {
+    return byPriority(RecentService.of(state));
+  }
+
+  private static List<CustomerExperience> byPriority(RecentService recent) {
+    return Stream.of(ShopRequest.values())
+        .map(each -> of(each, recent.only(each.requestClass().priority())))
+        .toList();
+  }
+
+  public static List<CustomerExperience> byPriorityBeforeLastChange(ConsoleState state) {
+    return byPriority(serviceBeforeLastChange(state));
+  }
+
+  private static RecentService serviceBeforeLastChange(ConsoleState state) {
     long changeMicros =
         LongStream.concat(
                 state.degradation().gateway().lastOperatorFlip().stream()
@@ -57,7 +84,7 @@ public record CustomerExperience(
             .orElse(0);
     Requests before =
         state.client().account().between(changeMicros - RecentService.WINDOW_MICROS, changeMicros);
-    return allOf(new RecentService(before, before, before));
+    return new RecentService(before, before, before);
   }
 
   private static long lastChangeOf(FaultSpan fault) {
@@ -97,12 +124,15 @@ public record CustomerExperience(
     return NAMES.text(request);
   }
 
-  /** A few words in lower case, such as "works, 40 ms". */
+  /** A few words in lower case, such as "works, 40 ms". Older recordings have no times. */
   public Text describe() {
     return switch (standing) {
       case NO_REQUESTS -> Text.of(ShopMsg.NO_REQUESTS);
-      case WORKS -> Text.of(ShopMsg.WORKS, medianMs);
-      case OLD_DATA -> Text.of(ShopMsg.OLD_DATA, Math.max(1, Math.ceilDiv(staleMs, 100)) / 10.0);
+      case WORKS -> Text.of(medianMs == 0 ? ShopMsg.WORKS_UNTIMED : ShopMsg.WORKS, medianMs);
+      case OLD_DATA ->
+          Text.of(
+              staleMs == 0 ? ShopMsg.OLD_DATA_UNTIMED : ShopMsg.OLD_DATA,
+              Math.ceilDiv(staleMs, 100) / 10.0);
       case SLOW ->
           medianMs > Requests.LATE_MS
               ? Text.of(ShopMsg.SLOW, medianMs / 1_000.0)

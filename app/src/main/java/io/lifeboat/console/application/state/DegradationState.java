@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
+import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
@@ -250,6 +251,13 @@ public record DegradationState(
   /** The tolerance level, if it is below Medium. */
   public Optional<ToleranceLevel> lowTolerance() {
     return Optional.ofNullable(tolerance).filter(each -> !each.degrades());
+  }
+
+  /** Requests are served in full until something else is reported. */
+  public Treatment treatmentOf(RequestClass request) {
+    return treatment(request.kind(), request.priority())
+        .map(ClassTreatment::treatment)
+        .orElse(Treatment.FULL);
   }
 
   /** How a class of requests is handled, if it is known. */

@@ -70,6 +70,13 @@ public record TrafficSummary(
         : Optional.of(of(sinceFlip.isEmpty() ? recent : sinceFlip));
   }
 
+  /** The last two seconds, whatever has changed in them. */
+  public static Optional<TrafficSummary> acrossFlips(ConsoleState state) {
+    List<GatewaySample> recent =
+        state.degradation().gateway().since(state.nowMicros() - WINDOW_MICROS);
+    return recent.isEmpty() ? Optional.empty() : Optional.of(of(recent));
+  }
+
   /** Sums up one period or more, oldest first. */
   public static TrafficSummary of(List<GatewaySample> samples) {
     List<Fact.GatewayFigures> periods = samples.stream().map(GatewaySample::figures).toList();
@@ -151,10 +158,6 @@ public record TrafficSummary(
         .filter(each -> each.priority() == priority && each.answered() > 0)
         .map(each -> each.p99Micros() / 1_000.0)
         .max(Comparator.naturalOrder());
-  }
-
-  public @Nullable Double criticalP99Ms() {
-    return p99Ms.get(RequestPriority.CRITICAL);
   }
 
   public RequestRates total() {

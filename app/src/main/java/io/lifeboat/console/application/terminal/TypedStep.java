@@ -217,6 +217,7 @@ public final class TypedStep {
               Stream.of((typed.contains("/") ? typed : typed + "/rest").split("/", -1))
                   .map(TypedStep::list)
                   .toList());
+      case "name" -> scalar(typed.equals("pause-searches") ? "pause-scans" : typed);
       case "position" -> text(typed.matches("on|off") ? "forced-" + typed : typed);
       default -> scalar(typed);
     };

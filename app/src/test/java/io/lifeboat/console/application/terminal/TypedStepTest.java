@@ -37,6 +37,7 @@ class TypedStepTest {
           partition n1,client n2,n3 | 'do':'partition','groups':[['n1','client'],['n2','n3']]
           partition leader | 'do':'partition','groups':['leader','rest']
           switch pre-vote off | 'do':'switch','name':'pre-vote','on':false
+          force-switch pause-searches on | 'do':'force-switch','name':'pause-scans','position':'forced-on'
           force-switch read-only on | 'do':'force-switch','name':'read-only','position':'forced-on'
           client-write 007 value=a=b,c | 'do':'client-write','key':'007','value':'a=b,c'
           replace-node n2 n4 | 'do':'replace-node','node':'n2','with':'n4'

@@ -78,20 +78,22 @@ public final class DecisionCause {
         .toList();
   }
 
-  /** "231 requests wait" or "no leader is known", for a line with little room. */
-  public static List<Text> describeInputs(DecisionBasis basis) {
+  /**
+   * "it reacts to the queue", for a line that stays. The values of that moment would soon be
+   * outdated, so only a condition that still holds is quoted.
+   */
+  public static List<Text> describeInputs(DecisionBasis basis, Health now) {
     if (basis.inputs().isEmpty()) {
       return List.of(Text.of(DegradationMsg.SEVERAL_INPUTS));
     }
-    return basis.inputs().stream().map(input -> describeInput(input, basis.after())).toList();
-  }
-
-  private static Text describeInput(HealthInput input, Health health) {
-    if (input == HealthInput.QUEUE_DEPTH) {
-      return Text.of(DegradationMsg.REQUESTS_WAITING, health.queueDepth());
-    }
-    Text value = describeValue(input, health);
-    return isCondition(input) ? value : Text.of(DegradationMsg.INPUT_IS, INPUTS.text(input), value);
+    return basis.inputs().stream()
+        .map(
+            input ->
+                isCondition(input)
+                        && describeValue(input, now).equals(describeValue(input, basis.after()))
+                    ? describeValue(input, now)
+                    : Text.of(DegradationMsg.REACTS_TO, INPUTS.text(input)))
+        .toList();
   }
 
   /** Whether its value is a clause by itself. */

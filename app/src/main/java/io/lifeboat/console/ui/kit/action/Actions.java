@@ -47,6 +47,7 @@ import io.lifeboat.console.application.command.ClientPlacement;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.DataLoss;
 import io.lifeboat.console.application.command.OperatorName;
+import io.lifeboat.console.application.command.SwitchFlip;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.healing.NodeRepair;
@@ -196,13 +197,14 @@ public final class Actions {
   public List<ActionItem> degradation() {
     String by = OperatorName.current();
     List<ActionItem> all = new ArrayList<>();
-    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+    for (DegradeSwitch degradeSwitch : SwitchFlip.BY_HARM) {
       for (SwitchPosition to :
           List.of(SwitchPosition.FORCED_ON, SwitchPosition.FORCED_OFF, SwitchPosition.AUTO)) {
         all.add(
             item(
                 kebabCase(degradeSwitch) + "-" + kebabCase(to),
-                new ForceSwitch(degradeSwitch, to, by, "", null, false)));
+                SwitchFlip.inReach(
+                    new ForceSwitch(degradeSwitch, to, by, "", null, false), latest.get())));
       }
     }
     all.add(item("level-auto", new ChooseLevel(null, by, "", null, false)));
@@ -301,6 +303,15 @@ public final class Actions {
       onDataLoss.accept(item("restore", pinned(restore)));
     } else {
       onDataLoss.accept(item(CommandKind.of(command).word(), command));
+    }
+  }
+
+  /** Submits a command, and for a degrade switch also those that its flip takes along. */
+  public void submitWithCompanions(Command command) {
+    if (command instanceof ForceSwitch flip && isPossible(flip, latest.get())) {
+      SwitchFlip.commands(flip, latest.get()).forEach(this::submit);
+    } else {
+      submit(command);
     }
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.pages.cluster;
 
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.command.SwitchFlip;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.RequestRates;
@@ -70,20 +71,23 @@ final class ClientGauge {
       }
       Labels.showOrHide(lost, String.join("\n", lines));
     }
-    showChips(state.run().isStarting() ? DegradationState.NONE : state.degradation());
+    showChips(state);
   }
 
-  private void showChips(DegradationState degradation) {
-    List<Object> wanted = List.of(degradation.switches(), i18n.language());
+  private void showChips(ConsoleState state) {
+    DegradationState degradation =
+        state.run().isStarting() ? DegradationState.NONE : state.degradation();
+    List<Object> wanted =
+        List.of(degradation.switches(), degradation.treatments(), i18n.language());
     if (wanted.equals(drawnChips)) {
       return;
     }
     drawnChips = wanted;
     chips.getChildren().clear();
-    for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
+    for (DegradeSwitch degradeSwitch : SwitchFlip.BY_HARM) {
       degradation
           .switchOf(degradeSwitch)
-          .filter(DegradationState.SwitchState::isTurnedOn)
+          .filter(_ -> SwitchFlip.isOn(degradeSwitch, state))
           .ifPresent(
               on -> {
                 Label chip = Labels.plain("switch-chip", on.isForced() ? "by-hand" : "automatic");

@@ -52,6 +52,26 @@ final class CommandChoice extends HBox {
     getChildren().add(wrapper);
   }
 
+  /** The listener hears when the pointer or the keyboard reaches or leaves an option. */
+  void setOnPointed(Runnable listener) {
+    for (Option option : options) {
+      option.button.hoverProperty().subscribe((_, _) -> listener.run());
+      option.button.focusVisibleProperty().subscribe((_, _) -> listener.run());
+    }
+  }
+
+  /** The place of the option that the user is about to choose, or else of the one in force. */
+  int pointedOrChosen() {
+    int place = chosenIndex;
+    for (int i = 0; i < options.size(); i++) {
+      if (options.get(i).button.isHover()) {
+        return i;
+      }
+      place = options.get(i).button.isFocusVisible() ? i : place;
+    }
+    return place;
+  }
+
   /** Marks the option at this place as in force; -1 while that is not known. */
   void show(int place) {
     chosenIndex = place;

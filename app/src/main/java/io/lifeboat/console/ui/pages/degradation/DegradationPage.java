@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.pages.degradation;
 
+import io.lifeboat.console.application.command.SwitchFlip;
 import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.ui.kit.context.ViewContext;
@@ -65,8 +65,6 @@ public final class DegradationPage {
   private static long countActiveSwitches(ConsoleState state) {
     return state.run().isStarting()
         ? 0
-        : state.degradation().switches().values().stream()
-            .filter(DegradationState.SwitchState::isTurnedOn)
-            .count();
+        : SwitchFlip.BY_HARM.stream().filter(each -> SwitchFlip.isOn(each, state)).count();
   }
 }

@@ -88,6 +88,6 @@ final class OverrideOptions extends VBox {
   }
 
   void submit(Setting setting, boolean isRelease) {
-    actions.submit(item(setting, isRelease).command());
+    actions.submitWithCompanions(item(setting, isRelease).command());
   }
 }

@@ -5,47 +5,68 @@ import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.SwitchPosition;
-import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.command.SwitchFlip;
 import io.lifeboat.console.application.command.SwitchForecast;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.DegradationState.SwitchState;
 import io.lifeboat.console.application.state.DegradationState.TraceEntry;
-import io.lifeboat.console.application.state.RequestRates;
-import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DecisionCause;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.ShopMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The line below a switch: who turned it on and why, or what it would do. */
+/** The lines below a switch: who turned it on and why, what it frees, and what it costs. */
 final class SwitchLine {
+  private static final KeysByName<DegradeSwitch> SHOP_COSTS =
+      KeysByName.of(DegradeSwitch.class, ShopMsg.class, "cost-*");
+  private static final KeysByName<DegradeSwitch> COSTS =
+      KeysByName.of(DegradeSwitch.class, DegradationPanelMsg.class, "cost-*");
+
   private SwitchLine() {}
 
   static List<Text> of(
-      DegradeSwitch degradeSwitch, ConsoleState state, @Nullable TrafficSummary traffic) {
+      DegradeSwitch degradeSwitch, ConsoleState state, @Nullable SwitchForecast forecast) {
     SwitchState now = state.degradation().switches().get(degradeSwitch);
     if (now == null) {
       return List.of(Text.of(DegradationPanelMsg.LINE_UNKNOWN));
     }
     if (now.isForced()) {
-      return describeOverride(degradeSwitch, now, state);
+      return describeOverride(degradeSwitch, now, state, forecast);
     }
     return List.of(
-        now.on()
+        SwitchFlip.isOn(degradeSwitch, state)
             ? describeCause(degradeSwitch, state.degradation())
-            : forecast(degradeSwitch, state.degradation(), traffic));
+            : describeForecast(degradeSwitch, state, forecast));
+  }
+
+  static Text cost(DegradeSwitch degradeSwitch, ConsoleState state) {
+    return (CustomerExperience.isShop(state) ? SHOP_COSTS : COSTS).text(degradeSwitch);
   }
 
   private static List<Text> describeOverride(
-      DegradeSwitch degradeSwitch, SwitchState now, ConsoleState state) {
+      DegradeSwitch degradeSwitch,
+      SwitchState now,
+      ConsoleState state,
+      @Nullable SwitchForecast forecast) {
     boolean isForcedOn = now.position() == SwitchPosition.FORCED_ON;
+    Optional<DegradeSwitch> leading = SwitchFlip.takenAlongBy(now);
+    if (leading.isPresent()) {
+      return List.of(
+          Text.of(
+              isForcedOn ? DegradationPanelMsg.LINE_ON_WITH : DegradationPanelMsg.LINE_OFF_FOR,
+              DegradationFormatter.of(leading.get()).capitalised()));
+    }
     List<Text> parts = new ArrayList<>();
     parts.add(
         Text.of(
@@ -68,6 +89,9 @@ final class SwitchLine {
               degradeSwitch == DegradeSwitch.STALE_READS
                   ? DegradationPanelMsg.LINE_READS_REFUSED
                   : DegradationPanelMsg.LINE_NO_EFFECT));
+    } else if (isForcedOn && forecast != null && freesLoad(degradeSwitch, state)) {
+      parts.add(
+          Text.of(DegradationPanelMsg.FREES, 100 * forecast.effectOf(degradeSwitch).loadShare()));
     }
     return parts;
   }
@@ -91,7 +115,10 @@ final class SwitchLine {
                   basis ->
                       Text.of(
                           DegradationPanelMsg.LINE_POLICY_BECAUSE,
-                          DecisionCause.describeInputs(basis)))
+                          DecisionCause.describeInputs(
+                              basis,
+                              Objects.requireNonNullElse(
+                                  degradation.health().latest(), basis.after()))))
               .orElse(Text.of(DegradationPanelMsg.LINE_POLICY));
       case LEVEL -> Text.of(DegradationPanelMsg.LINE_LEVEL);
       case NO_QUORUM -> Text.of(DegradationPanelMsg.LINE_NO_QUORUM);
@@ -124,39 +151,42 @@ final class SwitchLine {
         .map(TraceEntry::basis);
   }
 
-  private static Text forecast(
-      DegradeSwitch degradeSwitch, DegradationState degradation, @Nullable TrafficSummary traffic) {
-    long perSecond =
-        traffic == null ? 0 : Math.round(affectedRate(degradeSwitch, degradation, traffic));
-    return perSecond == 0
-        ? Text.of(
-            degradeSwitch == DegradeSwitch.QUEUE_WRITES
-                ? DegradationPanelMsg.WOULD_QUEUE_NOTHING
-                : DegradationPanelMsg.WOULD_CHANGE_NOTHING)
-        : Text.of(
-            switch (degradeSwitch) {
-              case STALE_READS -> DegradationPanelMsg.WOULD_READ_STALE;
-              case QUEUE_WRITES -> DegradationPanelMsg.WOULD_QUEUE;
-              case READ_ONLY -> DegradationPanelMsg.WOULD_REFUSE_WRITES;
-              case PAUSE_SCANS -> DegradationPanelMsg.WOULD_REFUSE_SCANS;
-              case SHED_BATCH, SHED_NORMAL -> DegradationPanelMsg.WOULD_REFUSE;
-            },
-            perSecond);
+  /** Without a quorum, load is not the problem. */
+  private static boolean freesLoad(DegradeSwitch degradeSwitch, ConsoleState state) {
+    return degradeSwitch != DegradeSwitch.READ_ONLY
+        && degradeSwitch != DegradeSwitch.QUEUE_WRITES
+        && !SwitchFlip.lacksQuorum(state);
   }
 
-  /** A switch that refuses adds only the requests that are not refused yet. */
-  private static double affectedRate(
-      DegradeSwitch degradeSwitch, DegradationState degradation, TrafficSummary traffic) {
-    if (degradeSwitch == DegradeSwitch.STALE_READS || degradeSwitch == DegradeSwitch.QUEUE_WRITES) {
-      return traffic
-          .sum(SwitchForecast.afterToggle(degradeSwitch, degradation)::containsKey)
-          .offered();
+  private static Text describeForecast(
+      DegradeSwitch degradeSwitch, ConsoleState state, @Nullable SwitchForecast forecast) {
+    if (degradeSwitch == DegradeSwitch.QUEUE_WRITES) {
+      return cost(degradeSwitch, state);
     }
-    Treatment refusal =
-        degradeSwitch == DegradeSwitch.READ_ONLY ? Treatment.READ_ONLY : Treatment.SHED;
-    RequestRates rates = traffic.sum(each -> SwitchForecast.explains(degradeSwitch, each, refusal));
-    return rates.refused() == 0
-        ? rates.offered()
-        : Math.min(rates.offered(), rates.ended() - rates.refused());
+    SwitchForecast.Effect effect = forecast == null ? null : forecast.effectOf(degradeSwitch);
+    if (effect == null || effect.perSecond() == 0) {
+      return Text.of(DegradationPanelMsg.WOULD_CHANGE_NOTHING);
+    }
+    long perSecond = Math.max(1, Math.round(effect.perSecond()));
+    long answered = Math.round(effect.answeredPerSecond());
+    boolean isStale = degradeSwitch == DegradeSwitch.STALE_READS;
+    if (freesLoad(degradeSwitch, state)) {
+      double percent = 100 * effect.loadShare();
+      return isStale && effect.answeredPerSecond() < 0.95 * effect.perSecond()
+          ? Text.of(DegradationPanelMsg.WOULD_FREE_BUT, percent, perSecond, answered)
+          : Text.of(DegradationPanelMsg.WOULD_FREE, percent, perSecond);
+    }
+    if (isStale) {
+      return Text.of(
+          CustomerExperience.isShop(state)
+              ? ShopMsg.WOULD_KEEP_PAGES
+              : DegradationPanelMsg.WOULD_READ_STALE,
+          answered);
+    }
+    return Text.of(
+        degradeSwitch == DegradeSwitch.READ_ONLY
+            ? DegradationPanelMsg.WOULD_STOP_WRITES
+            : DegradationPanelMsg.WOULD_REFUSE,
+        perSecond);
   }
 }

@@ -5,9 +5,10 @@ import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.console.application.command.SwitchFlip;
+import io.lifeboat.console.application.command.SwitchForecast;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState.SwitchState;
-import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.Boxes;
@@ -25,10 +26,11 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** A degrade switch as one toggle, with who turned it on and why, or what it would do. */
+/** A degrade switch as one toggle, with what it frees and what it costs. */
 final class SwitchRow extends HBox {
   private static final PseudoClass FORCED = PseudoClass.getPseudoClass("forced");
   private static final PseudoClass ON = PseudoClass.getPseudoClass("on");
@@ -38,6 +40,7 @@ final class SwitchRow extends HBox {
   private final I18n i18n;
   private final Switch toggle = new Switch();
   private final Label line = Labels.wrapping("switch-line");
+  private final Label cost = Labels.wrapping("switch-cost");
   private final Tooltip meaning = Tooltips.wrapping();
   private final Button auto;
   private boolean isOn;
@@ -57,9 +60,12 @@ final class SwitchRow extends HBox {
     toggle.setId(id);
     toggle.setMinWidth(USE_PREF_SIZE);
     toggle.accessibleTextProperty().bind(title.textProperty());
-    toggle.accessibleHelpProperty().bind(line.textProperty());
+    toggle
+        .accessibleHelpProperty()
+        .bind(line.textProperty().concat(". ").concat(cost.textProperty()));
     toggle.selectedProperty().subscribe((was, is) -> onToggled(is));
     line.setId(id + "-line");
+    cost.setId(id + "-cost");
     auto =
         Buttons.of(
             id + "-auto",
@@ -72,8 +78,18 @@ final class SwitchRow extends HBox {
     auto.setMinWidth(USE_PREF_SIZE);
     Tooltip.install(this, meaning);
     Boxes.stretched(title);
-    HBox head = Boxes.centredRow(0, title, auto);
+    // In a low window, the style sheet shows the cost next to the name instead of below it.
+    StackPane corner =
+        new StackPane(Boxes.uncut(Labels.line(cost.textProperty(), "switch-cost", "brief")), auto);
+    corner.setAlignment(Pos.CENTER_RIGHT);
+    HBox head = Boxes.centredRow(0, title, corner);
     VBox words = Boxes.column("degrade-words", head, line);
+    if (degradeSwitch == DegradeSwitch.QUEUE_WRITES) {
+      getStyleClass().add("degrade-option");
+    } else {
+      words.getChildren().add(cost);
+      VBox.setVgrow(this, Priority.ALWAYS);
+    }
     words.setAlignment(Pos.CENTER_LEFT);
     setHgrow(words, Priority.ALWAYS);
     getChildren().addAll(toggle, words);
@@ -97,24 +113,11 @@ final class SwitchRow extends HBox {
     }
   }
 
-  /** Flipping a switch back to what the policy wants hands it back to the policy. */
-  private static SwitchPosition afterFlip(@Nullable SwitchState now) {
-    if (now == null) {
-      return SwitchPosition.FORCED_ON;
-    }
-    return switch (now.position()) {
-      case AUTO -> now.on() ? SwitchPosition.FORCED_OFF : SwitchPosition.FORCED_ON;
-      case FORCED_ON -> now.computedOn() ? SwitchPosition.FORCED_OFF : SwitchPosition.AUTO;
-      case FORCED_OFF ->
-          now.computedOn() || now.on() ? SwitchPosition.AUTO : SwitchPosition.FORCED_ON;
-    };
-  }
-
-  void show(ConsoleState state, @Nullable TrafficSummary traffic) {
+  void show(ConsoleState state, @Nullable SwitchForecast forecast) {
     SwitchState now = state.degradation().switches().get(degradeSwitch);
     boolean isForced = now != null && now.isForced();
-    isOn = now != null && now.isTurnedOn();
-    next = afterFlip(now);
+    isOn = SwitchFlip.isOn(degradeSwitch, state);
+    next = SwitchFlip.next(degradeSwitch, state);
     toggle.setSelected(isOn);
     Text refusal = options.item(setting(next), next == SwitchPosition.AUTO).refusal();
     toggle.setDisable(refusal != null);
@@ -123,9 +126,10 @@ final class SwitchRow extends HBox {
     meaning.setText(
         i18n.text(refusal == null ? DegradationFormatter.explain(degradeSwitch, true) : refusal));
     line.setText(
-        SwitchLine.of(degradeSwitch, state, traffic).stream()
+        SwitchLine.of(degradeSwitch, state, forecast).stream()
             .map(i18n::text)
             .collect(Collectors.joining(" · ")));
+    cost.setText(i18n.text(SwitchLine.cost(degradeSwitch, state)));
     pseudoClassStateChanged(FORCED, isForced);
     pseudoClassStateChanged(ON, isOn);
   }

@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.pages.degradation;
 
 import io.lifeboat.cluster.command.SwitchCommand;
-import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
@@ -16,9 +16,9 @@ import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.pages.degradation.traffic.TrafficPicture;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
@@ -28,14 +28,18 @@ import javafx.scene.layout.VBox;
 
 /** The picture of the traffic, next to the switches, the load and the tolerance level. */
 final class TrafficTab extends HBox implements Foldable {
+  private static final KeysByName<ToleranceLevel> ADDS =
+      KeysByName.of(ToleranceLevel.class, DegradationPanelMsg.class, "adds-*");
+
   private final I18n i18n;
   private final TrafficPicture picture;
-  private final List<SwitchRow> rows;
-  private final VBox switches = new VBox();
+  private final SwitchList switches;
   private final LoadSlider load;
   private final WorkloadView usualLoad;
   private final ToggleButton showsUsualLoad = new ToggleButton();
   private final CommandChoice tolerance;
+  private final Label toleranceLine =
+      Labels.withId(Labels.wrapping("switch-line"), "tolerance-line");
   private final Label toleranceNote = Labels.wrapping("tolerance-notes");
 
   TrafficTab(ViewContext context) {
@@ -45,12 +49,7 @@ final class TrafficTab extends HBox implements Foldable {
     setHgrow(picture, Priority.ALWAYS);
     OverrideOptions options =
         new OverrideOptions("flip", context.actions(), i18n, DegradationPanelMsg.SWITCHES);
-    rows =
-        Arrays.stream(DegradeSwitch.values())
-            .map(degradeSwitch -> new SwitchRow(degradeSwitch, options, i18n))
-            .toList();
-    switches.getChildren().addAll(rows);
-    rows.forEach(row -> VBox.setVgrow(row, Priority.ALWAYS));
+    switches = new SwitchList(options, i18n);
     ScrollPane scroll = LiveScrollPane.fitted(switches);
     scroll.setFitToHeight(true);
     scroll.setMinHeight(0);
@@ -74,18 +73,32 @@ final class TrafficTab extends HBox implements Foldable {
     for (ToleranceLevel level : ToleranceLevel.values()) {
       tolerance.add(
           "tolerance-" + level.name().toLowerCase(Locale.ROOT),
-          DegradationFormatter.of(level),
+          level.isSecure()
+              ? Text.of(DegradationPanelMsg.HIGH_WITH_TLS)
+              : DegradationFormatter.of(level),
           DegradationFormatter.explain(level),
           () -> new SwitchCommand.SetTolerance(level));
     }
+    tolerance.setOnPointed(this::explainTolerance);
     toleranceNote.setId("tolerance-note");
     Label title =
         Labels.withId(
             Labels.bound(i18n.bind(DegradationPanelMsg.TOLERANCE), "kit-title"), "tolerance-title");
-    Card side = new Card(options, scroll, load, title, tolerance, toleranceNote);
+    Card side = new Card(options, scroll, load, title, tolerance, toleranceLine, toleranceNote);
     side.getStyleClass().add("traffic-side");
+    heightProperty()
+        .subscribe(
+            height ->
+                switches.pseudoClassStateChanged(
+                    PseudoClass.getPseudoClass("low"),
+                    height.doubleValue() < 48 * toleranceNote.getFont().getSize()));
     getChildren().addAll(picture, side);
     setMinSize(0, 0);
+  }
+
+  private void explainTolerance() {
+    int place = tolerance.pointedOrChosen();
+    toleranceLine.setText(place < 0 ? "" : i18n.text(ADDS.text(ToleranceLevel.values()[place])));
   }
 
   private void closeUsualLoad() {
@@ -102,12 +115,12 @@ final class TrafficTab extends HBox implements Foldable {
 
   void show(ConsoleState state) {
     picture.show(state);
-    TrafficSummary traffic = TrafficSummary.of(state).orElse(null);
-    rows.forEach(row -> row.show(state, traffic));
+    switches.show(state);
     load.show(state);
     usualLoad.show(state);
     ToleranceLevel level = state.degradation().tolerance();
     tolerance.show(level == null ? -1 : level.ordinal());
+    explainTolerance();
     Labels.showOrHide(toleranceNote, i18n, DegradationTexts.toleranceNote(state).orElse(null));
   }
 }

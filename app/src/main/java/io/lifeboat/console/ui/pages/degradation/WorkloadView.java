@@ -3,11 +3,14 @@ package io.lifeboat.console.ui.pages.degradation;
 import static io.lifeboat.cluster.model.WorkloadSettings.MAX_RATE;
 
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
+import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.RequestMix;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillFormMsg;
 import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.ShopMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
@@ -17,6 +20,8 @@ import io.lifeboat.console.ui.kit.control.Switch;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import io.lifeboat.console.ui.side.faults.Choice;
+import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
@@ -36,7 +41,8 @@ final class WorkloadView extends VBox {
   private final I18n i18n;
   private final Label replaced = Labels.wrapping("kit-title");
   private final Switch enabled = new Switch();
-  private final Switch mixed = new Switch();
+  private final Choice<RequestMix> mix;
+  private final Label shares = Labels.withId(Labels.wrapping("row-label"), "workload-shares");
   private final Slider rate = new Slider(0, Math.log10(MAX_RATE), Math.log10(50));
   private final TextField rateField = new TextField();
   private final Slider writes = new Slider(0, 100, 50);
@@ -49,6 +55,13 @@ final class WorkloadView extends VBox {
   WorkloadView(Actions actions, I18n i18n, Runnable onClose) {
     this.actions = actions;
     this.i18n = i18n;
+    mix =
+        new Choice<>(
+            "workload-mix",
+            UiMsg.WORKLOAD_REQUESTS,
+            i18n,
+            WorkloadView::nameOf,
+            chosen -> send(settings.withMix(chosen)));
 
     setId("workload");
     setSpacing(6);
@@ -100,18 +113,29 @@ final class WorkloadView extends VBox {
     grid.addRow(1, rate, Boxes.uncut(rateField));
     grid.add(label(UiMsg.WORKLOAD_WRITES), 0, 2, 2, 1);
     grid.addRow(3, writes, Boxes.uncut(writesValue));
-    Buttons.withText(mixed, "workload-mixed", i18n.bind(UiMsg.WORKLOAD_MIXED));
-    mixed
-        .selectedProperty()
-        .addListener(
-            (o, was, is) -> send(settings.withMix(is ? RequestMix.VARIED : RequestMix.PLAIN)));
-    Label mix = Labels.bound(i18n.bind(UiMsg.WORKLOAD_MIX), "row-label");
-    mixed.accessibleHelpProperty().bind(mix.textProperty());
-    VBox switches = new VBox(6, enabled, mixed, mix);
+    VBox switches = new VBox(6, enabled, mix, shares);
     switches.getStyleClass().add("switches");
     Label hint =
         Inputs.numberHint(rateField, MAX_RATE, i18n.bind(DrillFormMsg.NOT_WHOLE, 1, MAX_RATE));
     return new VBox(8, switches, grid, hint);
+  }
+
+  private static Text nameOf(RequestMix mix) {
+    return Text.of(
+        mix.shop()
+            ? ShopMsg.LOAD
+            : mix.equals(RequestMix.PLAIN) ? UiMsg.WORKLOAD_PLAIN : UiMsg.WORKLOAD_MIXED);
+  }
+
+  private static Text sharesOf(RequestMix mix) {
+    return mix.shop()
+        ? Text.of(ShopMsg.LOAD_SHARES, ShopRequest.SEARCH.cost())
+        : Text.of(
+            UiMsg.WORKLOAD_MIX,
+            mix.criticalPercent(),
+            mix.batchPercent(),
+            mix.scanPercent(),
+            mix.localPercent());
   }
 
   private Label label(UiMsg key) {
@@ -160,7 +184,12 @@ final class WorkloadView extends VBox {
     try {
       settings = state.workload();
       enabled.setSelected(settings.enabled());
-      mixed.setSelected(!settings.classes().equals(RequestMix.PLAIN));
+      RequestMix now = settings.classes();
+      // A file may have its own shares, which take the place of the usual mixed ones.
+      RequestMix mixed = now.shop() || now.equals(RequestMix.PLAIN) ? RequestMix.VARIED : now;
+      mix.show(
+          List.of(RequestMix.SHOP, mixed, RequestMix.PLAIN), now.shop() ? RequestMix.SHOP : now);
+      shares.setText(i18n.text(sharesOf(now)));
       if (hasChanged && !rate.isValueChanging() && !writes.isValueChanging()) {
         rate.setValue(Math.log10(settings.operationsPerSecond()));
         if (!rateField.isFocused()) {

@@ -184,7 +184,7 @@ public final class PaletteEntries {
             i18n.text(item.statusText()),
             keys,
             item.isPossible(),
-            () -> actions.submit(item.command()))
+            () -> actions.submitWithCompanions(item.command()))
         .withWords(wordsFor(item.command()));
   }
 

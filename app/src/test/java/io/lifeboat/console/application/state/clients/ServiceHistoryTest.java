@@ -66,7 +66,7 @@ class ServiceHistoryTest {
 
     assertThat(traffic.total()).isEqualTo(new RequestRates(100, 20, 5, 10, 25, 40));
     assertThat(traffic.of(RequestPriority.CRITICAL).ended()).isEqualTo(100);
-    assertThat(traffic.criticalP99Ms()).isEqualTo(9);
+    assertThat(traffic.p99Ms().get(RequestPriority.CRITICAL)).isEqualTo(9);
   }
 
   @Test

@@ -87,6 +87,6 @@ class TrafficHeadlineTest {
     Fact paused = Degradations.turned(DegradeSwitch.PAUSE_SCANS, SwitchPosition.FORCED_ON);
 
     assertThat(sentenceAfter(new int[] {90, 0, 0}, new int[] {300, 0, 0}, paused))
-        .isEqualTo("Clients are served. Switched on: pause key scans.");
+        .isEqualTo("Clients are served. Switched on: pause searches.");
   }
 }

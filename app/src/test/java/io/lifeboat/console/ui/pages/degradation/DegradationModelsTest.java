@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.command.SwitchForecast;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.TrafficSummary;
@@ -36,7 +37,7 @@ class DegradationModelsTest {
 
   private static List<String> line(DegradeSwitch degradeSwitch, Facts facts) {
     return said(
-        SwitchLine.of(degradeSwitch, facts.state(), TrafficSummary.of(facts.state()).orElse(null)));
+        SwitchLine.of(degradeSwitch, facts.state(), SwitchForecast.of(facts.state()).orElse(null)));
   }
 
   @Test
@@ -94,7 +95,7 @@ class DegradationModelsTest {
   }
 
   @Test
-  void switchOfPolicyNamesDecidingInput() {
+  void switchOfPolicyNamesDecidingInputWithoutItsOldValue() {
     Health slow = Degradations.health(true, 1_200);
     DecisionBasis basis =
         new DecisionBasis(Degradations.health(true, 900), slow, List.of(HealthInput.P99_MILLIS));
@@ -115,7 +116,7 @@ class DegradationModelsTest {
             .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.REDUCED), slow, basis));
 
     assertThat(line(DegradeSwitch.SHED_BATCH, facts))
-        .containsExactly("On by the policy: the 99th percentile is 1,200 ms");
+        .containsExactly("On by the policy: it reacts to the 99th percentile");
   }
 
   @Test
@@ -129,7 +130,8 @@ class DegradationModelsTest {
             .add(Degradations.turned(DegradeSwitch.PAUSE_SCANS, SwitchPosition.AUTO))
             .add(Degradations.figures(25, 0));
 
-    assertThat(line(DegradeSwitch.READ_ONLY, facts)).containsExactly("Would refuse 100 writes / s");
+    assertThat(line(DegradeSwitch.READ_ONLY, facts))
+        .containsExactly("Would protect the data from 100 writes / s");
     assertThat(line(DegradeSwitch.PAUSE_SCANS, facts)).containsExactly("Would change nothing now");
   }
 

@@ -4,6 +4,8 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.ShopMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.dock.clients.RequestOutcome;
 import io.lifeboat.console.ui.kit.control.Boxes;
@@ -42,6 +44,8 @@ final class FlowPicture extends Region {
   private static final PseudoClass LOW = PseudoClass.getPseudoClass("low");
   private static final PseudoClass CROWDED = PseudoClass.getPseudoClass("crowded");
   private static final double BAR = 8;
+  private static final KeysByName<RequestPriority> SHOP_STREAMS =
+      KeysByName.of(RequestPriority.class, ShopMsg.class, "stream-*");
 
   private final I18n i18n;
   private final Appearance appearance;
@@ -104,7 +108,12 @@ final class FlowPicture extends Region {
     for (RequestPriority priority : RequestPriority.values()) {
       Figure figure = sources.get(priority.ordinal());
       double rate = next.of(priority).offered();
-      figure.show(i18n.text(DegradationFormatter.of(priority).capitalised()), perSecond(rate));
+      String name = i18n.text(DegradationFormatter.of(priority).capitalised());
+      if (next.isShop()) {
+        figure.show(name + "  " + perSecond(rate), i18n.text(SHOP_STREAMS.text(priority)));
+      } else {
+        figure.show(name, perSecond(rate));
+      }
       figure.pseudoClassStateChanged(EMPTY, Math.round(rate) == 0);
     }
     for (RequestOutcome each : RequestOutcome.values()) {
@@ -159,7 +168,7 @@ final class FlowPicture extends Region {
         CROWDED,
         (retries.isShown() || shown.outcomes().contains(RequestOutcome.NOT_SENT))
             && height < 4.6 * em * shown.outcomes().size());
-    double left = Math.rint(7 * em);
+    double left = Math.rint((shown.isShop() ? 11 : 7) * em);
     double right = Math.rint(getWidth() - 15.5 * em);
     double top = Math.rint(gateway.prefHeight(-1) + 0.4 * em);
     double sourceWidth = left - 0.4 * em;

@@ -12,10 +12,11 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import org.jspecify.annotations.Nullable;
 
-/** The traffic for an audience: only its streams, and the two settings that shape them. */
+/** The traffic for an audience: its streams, the settings that shape them, and a shop's cards. */
 public final class StreamsPicture extends BorderPane {
   private final I18n i18n;
   private final FlowPicture flow;
+  private final CustomerCards cards;
   private final Label settings = Labels.withId(Labels.plain("stage-note"), "stage-settings");
   private @Nullable TrafficModel drawn;
 
@@ -26,6 +27,7 @@ public final class StreamsPicture extends BorderPane {
     flow = new FlowPicture(i18n, appearance);
     setTop(settings);
     setCenter(flow);
+    cards = new CustomerCards(i18n);
     i18n.languageProperty().subscribe(() -> drawn = null);
   }
 
@@ -35,6 +37,8 @@ public final class StreamsPicture extends BorderPane {
     if (!model.equals(drawn)) {
       drawn = model;
       flow.show(model);
+      setBottom(model.isShop() ? cards : null);
+      cards.show(state);
     }
   }
 

@@ -1,15 +1,16 @@
 package io.lifeboat.console.ui.pages.degradation.traffic;
 
 import io.lifeboat.cluster.model.BreakerView;
-import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.command.SwitchFlip;
 import io.lifeboat.console.application.command.SwitchForecast;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.DegradationState.Flip;
 import io.lifeboat.console.application.state.RequestRates;
@@ -43,7 +44,8 @@ record TrafficModel(
     @Nullable Flip lastFlip,
     List<Chip> chips,
     Text note,
-    List<RequestOutcome> outcomes) {
+    List<RequestOutcome> outcomes,
+    boolean isShop) {
   /** Figures are compared only while the offered load differs by less than this. */
   private static final double SAME_LOAD = 0.25;
 
@@ -67,7 +69,8 @@ record TrafficModel(
         traffic == null ? null : findComparableFlip(state, traffic.total().offered()),
         traffic == null ? List.of() : findChips(state, traffic),
         describeGateway(state, traffic),
-        findOutcomes(state, traffic));
+        findOutcomes(state, traffic),
+        CustomerExperience.isShop(state));
   }
 
   /**
@@ -86,7 +89,7 @@ record TrafficModel(
   }
 
   TrafficModel withoutComparison() {
-    return new TrafficModel(traffic, null, chips, note, outcomes);
+    return new TrafficModel(traffic, null, chips, note, outcomes, isShop);
   }
 
   RequestRates total() {
@@ -159,7 +162,8 @@ record TrafficModel(
     for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
       degradation
           .switchOf(degradeSwitch)
-          .filter(turned -> turned.isTurnedOn() && (turned.isForced() || !refusesAll))
+          .filter(
+              turned -> SwitchFlip.isOn(degradeSwitch, state) && (turned.isForced() || !refusesAll))
           .ifPresent(
               turned ->
                   chips.add(
@@ -207,7 +211,7 @@ record TrafficModel(
 
   private static Optional<Text> findReason(
       RequestClass request, DegradationState degradation, TrafficSummary traffic) {
-    Treatment treatment = treatment(degradation, request);
+    Treatment treatment = degradation.treatmentOf(request);
     if (treatment == Treatment.SHED || treatment == Treatment.READ_ONLY) {
       return Arrays.stream(DegradeSwitch.values())
           .filter(
@@ -253,19 +257,12 @@ record TrafficModel(
                     each ->
                         each.priority() == stream.priority
                             && SwitchForecast.explains(
-                                degradeSwitch, each, treatment(degradation, each))));
+                                degradeSwitch, each, degradation.treatmentOf(each))));
     return Arrays.stream(RequestPriority.values())
         .map(priority -> new Stream(priority, outcome))
         .filter(stream -> diverted.applyAsDouble(stream) > 0)
         .max(Comparator.comparingDouble(diverted))
         .orElse(null);
-  }
-
-  private static Treatment treatment(DegradationState degradation, RequestClass request) {
-    return degradation
-        .treatment(request.kind(), request.priority())
-        .map(ClassTreatment::treatment)
-        .orElse(Treatment.FULL);
   }
 
   private static Text describeGateway(ConsoleState state, @Nullable TrafficSummary traffic) {

@@ -9,19 +9,20 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import java.util.List;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** The picture of the traffic above its last minute. */
+/** The picture of the traffic above what customers get and its last minute. */
 public final class TrafficPicture extends VBox {
   private static final long MINUTE_MICROS = 60_000_000;
 
   private final I18n i18n;
   private final FlowPicture flow;
   private final Label note = Labels.wrapping("muted");
-  private final CriticalFigures critical;
+  private final CustomerCards cards;
   private final ClientsChart chart;
   private List<Object> drawn = List.of();
 
@@ -29,23 +30,34 @@ public final class TrafficPicture extends VBox {
     this.i18n = i18n;
     getStyleClass().add("traffic-view");
     flow = new FlowPicture(i18n, appearance);
-    critical = new CriticalFigures(i18n);
+    cards = new CustomerCards(i18n);
     chart = new ClientsChart("last-minute", i18n, appearance);
     note.setId("flow-note");
     Card above = new Card(flow, note);
     setVgrow(flow, Priority.ALWAYS);
     setVgrow(above, Priority.ALWAYS);
-    HBox.setHgrow(chart, Priority.ALWAYS);
-    HBox history = new HBox(critical, chart);
+    BorderPane history = new BorderPane(chart);
     Card below = new Card(history);
+    below.getStyleClass().add("traffic-history");
     setVgrow(history, Priority.ALWAYS);
-    below.prefHeightProperty().bind(heightProperty().multiply(0.27));
-    // Above an open dock, the streams need all the room.
     heightProperty()
         .subscribe(
-            height -> Labels.setShown(below, height.doubleValue() > 28 * note.getFont().getSize()));
+            height -> arrange(height.doubleValue() / note.getFont().getSize(), history, below));
     getChildren().addAll(above, below);
     setMinSize(0, 0);
+  }
+
+  /** In a low window, the cards stand next to the chart. Above an open dock, both give way. */
+  private void arrange(double heightEms, BorderPane history, Card below) {
+    boolean isTall = heightEms > 44;
+    Labels.setShown(below, heightEms > 28);
+    below.pseudoClassStateChanged(PseudoClass.getPseudoClass("tall"), isTall);
+    if ((isTall ? history.getTop() : history.getLeft()) == null) {
+      history.setTop(null);
+      history.setLeft(isTall ? null : cards);
+      history.setTop(isTall ? cards : null);
+      cards.setColumns(isTall ? 4 : 2);
+    }
   }
 
   /** Draws only when the gateway has reported, or a second has passed. */
@@ -62,7 +74,7 @@ public final class TrafficPicture extends VBox {
       TrafficModel model = TrafficModel.of(state);
       flow.show(model);
       note.setText(i18n.text(model.note()));
-      critical.show(model);
+      cards.show(state);
       chart.showRecent(ServiceHistory.recent(state, MINUTE_MICROS));
     }
   }
