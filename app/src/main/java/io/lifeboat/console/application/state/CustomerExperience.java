@@ -46,7 +46,10 @@ public record CustomerExperience(
     return allOf(RecentService.of(state));
   }
 
-  /** The same just before an operator last changed a setting, or a fault started or ended. */
+  /**
+   * The same just before an operator last changed a setting, or a fault started or ended. None once
+   * that is a minute ago.
+   */
   public static List<CustomerExperience> beforeLastChange(ConsoleState state) {
     return allOf(serviceBeforeLastChange(state));
   }
@@ -82,9 +85,7 @@ public record CustomerExperience(
                     .mapToLong(CustomerExperience::lastChangeOf))
             .max()
             .orElse(0);
-    Requests before =
-        state.client().account().between(changeMicros - RecentService.WINDOW_MICROS, changeMicros);
-    return new RecentService(before, before, before);
+    return RecentService.at(state, changeMicros);
   }
 
   private static long lastChangeOf(FaultSpan fault) {

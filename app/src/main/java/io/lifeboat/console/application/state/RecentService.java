@@ -21,19 +21,35 @@ public record RecentService(Requests requests, Requests aged, Requests ended) {
   public static final long OVERDUE_MICROS = 1_000_000;
 
   public static RecentService of(ConsoleState state) {
-    ServiceAccount account = state.client().account();
-    long nowMicros = state.nowMicros();
+    return of(state.client().account(), newsUntil(state, state.nowMicros()), state.nowMicros());
+  }
+
+  private static RecentService of(ServiceAccount account, ServiceAccount news, long nowMicros) {
     long from = nowMicros - WINDOW_MICROS;
-    ServiceAccount news = ServiceAccount.EMPTY;
-    for (DegradationState.GatewaySample each : state.degradation().gateway().since(from)) {
-      news = news.next(each.figures(), each.atMicros());
-    }
     // Age counts up to the newest slot, so that a late report makes no request overdue.
     long reported = account.slots().isEmpty() ? from : account.slots().getLast().fromMicros();
     return new RecentService(
         account.between(from, nowMicros + ServiceAccount.SLOT_MICROS),
         account.between(from, Math.min(nowMicros, reported) - OVERDUE_MICROS),
         news.total());
+  }
+
+  /**
+   * As it was known at a moment of the last minute. Later outcomes may be due to what happened
+   * then.
+   */
+  static RecentService at(ConsoleState state, long micros) {
+    ServiceAccount news = newsUntil(state, micros);
+    return of(news, news, micros);
+  }
+
+  private static ServiceAccount newsUntil(ConsoleState state, long nowMicros) {
+    ServiceAccount news = ServiceAccount.EMPTY;
+    for (DegradationState.GatewaySample each :
+        state.degradation().gateway().since(nowMicros - WINDOW_MICROS)) {
+      news = each.atMicros() > nowMicros ? news : news.next(each.figures(), each.atMicros());
+    }
+    return news;
   }
 
   /**

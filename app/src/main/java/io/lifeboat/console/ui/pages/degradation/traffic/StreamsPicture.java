@@ -8,6 +8,7 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.PresentMsg;
 import io.lifeboat.console.ui.kit.theme.Appearance;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ public final class StreamsPicture extends BorderPane {
       drawn = model;
       flow.show(model);
       setBottom(model.isShop() ? cards : null);
+      pseudoClassStateChanged(PseudoClass.getPseudoClass("shop"), model.isShop());
       cards.show(state);
     }
   }

@@ -67,6 +67,7 @@ public final class TrafficPicture extends VBox {
         List.of(
             degradation.gateway().latest(),
             degradation.switches(),
+            state.workload(),
             state.nowMicros() / 1_000_000,
             i18n.language());
     if (!wanted.equals(drawn)) {
