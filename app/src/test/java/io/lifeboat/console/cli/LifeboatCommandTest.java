@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.security.AuditFile;
@@ -88,6 +89,7 @@ class LifeboatCommandTest {
     assertThat(config)
         .isEqualTo(
             ClusterConfig.defaults(config.seed())
+                .withWorkload(WorkloadSettings.SHOP)
                 .withTolerance(ToleranceLevel.MEDIUM)
                 .withPolicy(BuiltInPolicies.source("conservative", PolicyLanguage.LUA)));
     assertThat(opened.getFirst().theme()).isNull();
@@ -160,6 +162,7 @@ class LifeboatCommandTest {
             new ConsoleOptions(
                 new ConsoleOptions.OwnCluster(true),
                 ClusterConfig.defaults(-42)
+                    .withWorkload(WorkloadSettings.SHOP)
                     .withSize(3)
                     .withTimeouts(1_000, 150)
                     .withDataDirectory(directory)

@@ -35,7 +35,7 @@ class TourTest extends GuiTest {
   private static final List<String> RING = List.of("overview", "fault-strip", "replay-slowly");
   private static final List<String> REPLICAS = List.of("replica-view", "break-it");
   private static final List<String> TRAFFIC =
-      List.of("flow", "critical-served", "last-minute", "tolerance-title", "tolerance-choice");
+      List.of("flow", "customer-cards", "last-minute", "tolerance-title", "tolerance-choice");
 
   private ScriptedCluster cluster;
 

@@ -156,6 +156,7 @@ public final class WorkloadGenerator {
   }
 
   private void updateShop() {
+    boolean wasShop = shop != null;
     if (settings.classes().shop() || strain.searchPercent() != null) {
       shop =
           isOverload()
@@ -164,7 +165,9 @@ public final class WorkloadGenerator {
     } else {
       shop = null;
     }
-    gateway.setShop(shop != null);
+    if (wasShop != (shop != null)) {
+      gateway.setShop(shop != null);
+    }
   }
 
   private int rate() {

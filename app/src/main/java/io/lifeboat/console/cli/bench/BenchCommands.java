@@ -1,6 +1,7 @@
 package io.lifeboat.console.cli.bench;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.diagnostics.bench.ConsoleCost;
 import io.lifeboat.console.application.text.Text;
@@ -64,7 +65,12 @@ public final class BenchCommands extends CommandGroup {
         terminal.err().println(messages.get(BenchMsg.RUNNING, String.valueOf(about)));
       }
       var bench = new ConsoleOptions.Bench.Idle(Duration.ofSeconds(seconds), this::print);
-      return open(new ConsoleOptions(bench, ClusterConfig.defaults(anySeed()), language, null));
+      return open(
+          new ConsoleOptions(
+              bench,
+              ClusterConfig.defaults(anySeed()).withWorkload(WorkloadSettings.SHOP),
+              language,
+              null));
     }
 
     private void print(ConsoleCost cost) {

@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.settings.UserDirectories;
@@ -131,7 +132,11 @@ public abstract class DrillCommands extends BaseCommand {
       programs.apply();
       if (drillArgument.isEmpty()) {
         Hosting hosting = processes ? Hosting.PROCESSES : Hosting.THREADS;
-        ClusterConfig config = engine.applyTo(ClusterConfig.defaults(seed).withHosting(hosting));
+        ClusterConfig config =
+            engine.applyTo(
+                ClusterConfig.defaults(seed)
+                    .withHosting(hosting)
+                    .withWorkload(WorkloadSettings.SHOP));
         return open(new ConsoleOptions(new ConsoleOptions.Exercise(null), config, language, theme));
       }
       if (DrillFinder.isOnCall(drillArgument) && !hasSeed()) {

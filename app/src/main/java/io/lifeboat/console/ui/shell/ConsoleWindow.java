@@ -607,7 +607,7 @@ public final class ConsoleWindow implements Navigator {
         open(ClusterPage.ID);
       }
       case REPAIR -> open(DataTab.REPLICAS.id());
-      case POLICY_OFF, QUEUED, SHED -> open(DegradationTab.TRAFFIC.id());
+      case POLICY_OFF, QUEUED, SWITCHED, SHED -> open(DegradationTab.TRAFFIC.id());
       case WELCOME, REPAIRED, DONE -> {}
     }
   }

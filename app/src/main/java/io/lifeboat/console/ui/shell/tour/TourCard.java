@@ -34,7 +34,7 @@ record TourCard(Text text, @Nullable String target, List<String> subjects) {
       List.of(
           "status-band",
           "flow",
-          "critical-served",
+          "customer-cards",
           "last-minute",
           "tolerance-title",
           "tolerance-choice");
