@@ -144,7 +144,7 @@ class CourseTest extends GuiTest {
 
     tabTo("drill-offer-the-campaign");
     press(KeyCode.SPACE);
-    assertThat(textOf("drill-facts")).isEqualTo("Basic · up to 3.5 min · 3 nodes");
+    assertThat(textOf("drill-facts")).isEqualTo("Intermediate · up to 5 min · 3 nodes");
     assertThat(onFx(() -> find("drill-start-the-campaign").isFocused())).isTrue();
     assertThat(isThere("drill-lesson")).as("the lesson gives the drill away").isFalse();
     press(KeyCode.ESCAPE);
@@ -171,15 +171,15 @@ class CourseTest extends GuiTest {
         failed("the-campaign"));
     openCourse();
 
-    assertThat(textOf("chapter-1-passed")).isEqualTo("2 of 7 passed");
+    assertThat(textOf("chapter-1-passed")).isEqualTo("2 of 6 passed");
     assertThat(standingOf("drill-offer-the-leader-dies")).isEqualTo("passed at the first attempt");
     assertThat(standingOf("drill-offer-all-processes-run")).startsWith("passed later");
     assertThat(standingOf("drill-offer-the-campaign")).isEqualTo("not passed yet");
     assertThat(isThere("learnt-debrief-all-processes-run")).isTrue();
     assertThat(isThere("learnt-debrief-the-campaign")).isFalse();
-    assertThat(textOf("chapter-2-more")).isEqualTo("10 more");
+    assertThat(textOf("chapter-3-more")).isEqualTo("10 more");
 
-    click("chapter-2-more");
+    click("chapter-3-more");
     assertThat(BuiltInDrills.ALL).allMatch(drill -> isThere("drill-offer-" + drill));
     click("chapter-1-more");
     assertThat(isThere("drill-offer-only-three-seconds")).isFalse();
@@ -224,11 +224,11 @@ class CourseTest extends GuiTest {
     }
     openCourse();
     assertThat(textOf("drill-next-title")).isEqualTo("Find the leader and the sick member");
-    assertThat(isThere("chapter-3-obstacle")).isFalse();
+    assertThat(isThere("chapter-4-obstacle")).isFalse();
 
     missingEngine = Optional.of(Text.of(DeploymentMsg.PLAIN, "Install it."));
     reload();
-    await("the note", () -> isThere("chapter-3-obstacle"));
+    await("the note", () -> isThere("chapter-4-obstacle"));
     assertThat(textOf("drill-next-title")).isEqualTo("Patch all nodes");
     shot("course-without-engine");
     openDrill("etcd-first-look");

@@ -21,6 +21,7 @@ import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ListCell;
+import javafx.scene.control.ListView;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.stage.Window;
@@ -201,6 +202,47 @@ class DrillByClicksTest extends GuiTest {
     click("drill-finish-confirm");
 
     until("the debrief", () -> isThere("debrief-verdict"));
+    assertThat(textOf("debrief-verdict")).startsWith("Passed");
+  }
+
+  @Test
+  @Tag("slow")
+  @Timeout(value = 300, unit = TimeUnit.SECONDS)
+  void rollsBackToThePreviousPolicy() throws Exception {
+    openConsole();
+    click("show-drills");
+    openDrill("the-new-policy");
+    reveal("drill-start-the-new-policy");
+    click("drill-start-the-new-policy");
+    until("the briefing", () -> isThere("drill-begin"));
+    click("drill-begin");
+    until("the cue to diagnose", () -> isThere("drill-task-diagnose"));
+    click("drill-kind");
+    type("script");
+    await("the kind", () -> kind("the policy has a wrong rule") != null);
+    pointAtRest("the kind", () -> kind("the policy has a wrong rule"));
+    clickHere();
+    click("drill-say");
+    until("the diagnosis is right", () -> isMet("diagnose"));
+
+    click("show-degradation");
+    click("show-policies");
+    click("policy-page-versions");
+    until("both versions", () -> ((ListView<?>) find("versions")).getItems().size() == 2);
+    onFx(
+        () -> {
+          ((ListView<?>) find("versions")).getSelectionModel().selectLast();
+          return null;
+        });
+    awaitFrames();
+    shot("new-policy-versions");
+    click("version-roll-back");
+    until("the preview", () -> textOf("activation-summary").startsWith("It differs"));
+    assertThat(textOf("activation-title")).isEqualTo("Activate conservative.lua?");
+    click("activation-confirm");
+
+    until("the debrief", () -> isThere("debrief-verdict"));
+    shot("new-policy-debrief");
     assertThat(textOf("debrief-verdict")).startsWith("Passed");
   }
 

@@ -85,8 +85,7 @@ public final class StepKinds {
   /** Null for a command that only the console gives. */
   private static @Nullable Kind kindOf(CommandKind command) {
     return switch (command) {
-      case ACT_ON_MESSAGE, FIND_KEYS, INSPECT_LOG, INSPECT_RECORDS, ACTIVATE_POLICY, LOGBOOK ->
-          null;
+      case ACT_ON_MESSAGE, FIND_KEYS, INSPECT_LOG, INSPECT_RECORDS, LOGBOOK -> null;
       case START_WITH_FLAGS -> DescribedSteps.of(command, FLAGS, StepKinds::parseFlags);
       case PARTITION -> LinkSteps.PARTITION;
       case MAJORITIES_RING -> LinkSteps.RING;
@@ -115,6 +114,7 @@ public final class StepKinds {
       case SWITCH -> SwitchSteps.SET;
       case FORCE_SWITCH -> SwitchSteps.FORCE;
       case CHOOSE_LEVEL -> SwitchSteps.CHOOSE_LEVEL;
+      case ACTIVATE_POLICY -> PolicyStep.ACTIVATE;
       case SET_TOLERANCE -> DescribedSteps.of(command, LEVEL, step -> step.word(LEVEL));
       default -> DescribedSteps.of(command);
     };

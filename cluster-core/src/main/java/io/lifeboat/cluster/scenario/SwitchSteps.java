@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Steps that set switches and choose service levels. */
 final class SwitchSteps {
   private static final String AUTO = "auto";
-  private static final String BY = "scenario";
+  static final String BY = "scenario";
   private static final Map<String, ServiceLevel> LEVELS =
       Shape.Words.of(ServiceLevel.class).meanings();
 

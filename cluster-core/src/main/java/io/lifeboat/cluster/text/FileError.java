@@ -75,6 +75,8 @@ public enum FileError implements Template {
   TRUTH("true or false"),
   PLAIN_NAME("a name of small letters, digits and hyphens"),
   POLICY_NAME("the file name of a policy, with the ending .lua or .py"),
+  POLICY_LINES("a list of the policy’s lines, with at most {0} bytes in all"),
+  POLICY_NOT_INCLUDED("{0} is not a shipped policy, so the step needs its lines in \"{1}\""),
   TEXT_OR_NOTHING("a text of {0} to {1} characters, or null for no value"),
   TEXT_OF("a text of {0} to {1} characters"),
   TWO_GROUPS("a list of two groups, each a list of names and roles"),

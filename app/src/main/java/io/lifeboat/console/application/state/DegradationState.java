@@ -59,7 +59,7 @@ public record DegradationState(
           List.of(),
           new HealthHistory(Chronicle.ofCapacity(HEALTHS)),
           new GatewayState(null, Chronicle.ofCapacity(FIGURES), Chronicle.ofCapacity(FLIPS)),
-          new PolicyState(null, null, null, null),
+          new PolicyState(null, null, null, null, null),
           Chronicle.ofCapacity(TRACE),
           null);
 
@@ -190,12 +190,14 @@ public record DegradationState(
    * @param by who activated it; null for the one a run starts with
    * @param sinceMillis when it was activated, in milliseconds since 1970
    * @param trouble null while it works
+   * @param previous the policy that it replaced, or null
    */
   public record PolicyState(
       @Nullable PolicySource source,
       @Nullable String by,
       @Nullable Long sinceMillis,
-      @Nullable LastPolicyFault trouble) {}
+      @Nullable LastPolicyFault trouble,
+      @Nullable PolicySource previous) {}
 
   /**
    * A change in the handling of a class of requests.

@@ -44,6 +44,8 @@ public enum MalfunctionKind {
   OVERLOAD(Family.CLIENTS, false),
   RETRY_STORM(Family.CLIENTS, false),
   SLOW_CLIENT(Family.CLIENTS, false),
+  WRONG_RULE(Family.CLIENTS, false),
+  FORGOTTEN_SWITCH(Family.CLIENTS, false),
   CERTIFICATE_EXPIRY(Family.IDENTITY, false),
   WRONG_CLOCK(Family.IDENTITY, true),
   KEY_REPLACED(Family.IDENTITY, true),
@@ -90,7 +92,7 @@ public enum MalfunctionKind {
     return family == Family.NETWORK && this != PARTITION && this != NODE_BEHIND;
   }
 
-  /** The other kinds would only repeat another choice, or do not exist on most engines. */
+  /** The others repeat a choice, do not exist on most engines, or would change a seed's list. */
   public boolean isUsualChoice() {
     return switch (this) {
       case LEADER_KILLED,
@@ -99,7 +101,9 @@ public enum MalfunctionKind {
           HOST_STARVED,
           STORE_GROWTH,
           STORE_NEARLY_FULL,
-          NODE_BEHIND ->
+          NODE_BEHIND,
+          WRONG_RULE,
+          FORGOTTEN_SWITCH ->
           false;
       default -> true;
     };

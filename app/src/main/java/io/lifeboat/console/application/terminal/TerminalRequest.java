@@ -21,7 +21,8 @@ public record TerminalRequest(Kind kind, Language language, Path directory, List
     STEP,
     CONFIRMED_STEP,
     ENGINE,
-    TASK
+    TASK,
+    POLICY
   }
 
   List<String> encode() {

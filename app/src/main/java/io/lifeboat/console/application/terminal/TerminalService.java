@@ -26,6 +26,7 @@ import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,11 @@ public final class TerminalService {
       case STATUS_AS_JSON ->
           TerminalReply.done(StatusJson.format(observed.state(), engine, messages));
       case PREVIEW, STEP, CONFIRMED_STEP -> answerStep(request, messages);
+      case POLICY ->
+          Optional.ofNullable(observed.state().degradation().policy().source())
+              .map(policy -> TerminalReply.done(policy.text().stripTrailing()))
+              .orElseGet(
+                  () -> TerminalReply.of(Result.REFUSED, messages.get(TerminalMsg.NO_SCRIPT)));
       case TASK -> tasks.apply(request.words(), messages);
       case ENGINE ->
           TerminalReply.done(

@@ -6,7 +6,9 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.Step;
@@ -16,6 +18,10 @@ import io.lifeboat.cluster.scenario.Target;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.command.OperatorName;
+import io.lifeboat.console.application.files.RefusedFileException;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.policy.PolicyFiles;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.terminal.TerminalReply.Result;
 import io.lifeboat.console.application.text.Phrases;
@@ -73,6 +79,10 @@ public final class TypedStep {
       // The parser would give "scenario" as the reason.
       return new StepAction.Fixed(new NemesisCommand.HealAll(""));
     }
+    if (name.equals(CommandKind.ACTIVATE_POLICY.word()) && values.containsKey("policy")) {
+      PolicySource policy = findPolicy(values.get("policy"), directory, state);
+      return new StepAction.Fixed(new SwitchCommand.ActivatePolicy(policy, OperatorName.current()));
+    }
     if (USE_KEYS.contains(name) && values.containsKey("key")) {
       // The parser knows only the limits of all clusters, and a preview never reaches this one.
       Optional<Phrase> refusal = limits.refusal(values.get("key"), values.get("value"));
@@ -95,6 +105,28 @@ public final class TypedStep {
       return read(name, values, contextOf(state)).action();
     } catch (BadScenarioException e) {
       throw new MistakeException(Text.of(TerminalMsg.BAD_STEP, Phrases.toText(e.phrase())), e);
+    }
+  }
+
+  /** A file takes precedence over a shipped policy of the same name. */
+  private static PolicySource findPolicy(String typed, Path directory, ConsoleState state)
+      throws MistakeException {
+    if (typed.equals("previous")) {
+      return Optional.ofNullable(state.degradation().policy().previous())
+          .orElseThrow(
+              () -> new MistakeException(Result.REFUSED, Text.of(TerminalMsg.NO_PREVIOUS), null));
+    }
+    File file =
+        new File(typed).isAbsolute() ? new File(typed) : new File(directory.toFile(), typed);
+    if (!file.isFile()) {
+      Text unknown =
+          Text.of(TerminalMsg.UNKNOWN_POLICY, PlainLine.abbreviate(typed), BuiltInPolicies.NAMES);
+      return BuiltInPolicies.find(typed).orElseThrow(() -> new MistakeException(unknown, null));
+    }
+    try {
+      return PolicyFiles.read(file.toPath()).source();
+    } catch (RefusedFileException e) {
+      throw new MistakeException(e.refusalReason(), e);
     }
   }
 
@@ -146,9 +178,9 @@ public final class TypedStep {
     return values;
   }
 
-  /** Only a scenario's run has expectations. */
+  /** Only a scenario's run has expectations, and a terminal has files for a policy's lines. */
   private static boolean isOffered(String field) {
-    return !field.equals("expectValue");
+    return !field.equals("expectValue") && !field.equals("lines");
   }
 
   /** The step's name and its fields in their order. */

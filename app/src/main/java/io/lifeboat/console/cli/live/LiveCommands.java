@@ -53,7 +53,8 @@ public final class LiveCommands {
     }
   }
 
-  private static int send(CommandContext context, Kind kind, List<String> words)
+  /** Prints the answer of the newest console, and returns the exit code. */
+  public static int send(CommandContext context, Kind kind, List<String> words)
       throws UserErrorException {
     return ReplyPrinter.print(
         ask(context.messages(), null, kind, words)

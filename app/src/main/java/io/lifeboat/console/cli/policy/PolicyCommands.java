@@ -3,12 +3,14 @@ package io.lifeboat.console.cli.policy;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.terminal.TerminalRequest;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.CommandGroup;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.UserErrorException;
+import io.lifeboat.console.cli.live.LiveCommands;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -64,6 +66,9 @@ public final class PolicyCommands extends CommandGroup {
 
     @Override
     protected int run() throws UserErrorException {
+      if (nameArgument.equals("active")) {
+        return LiveCommands.send(context, TerminalRequest.Kind.POLICY, List.of());
+      }
       PolicySource source =
           BuiltInPolicies.find(nameArgument)
               .orElseThrow(

@@ -5,16 +5,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.scenario.StepKinds;
+import io.lifeboat.console.application.command.OperatorName;
+import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -66,6 +75,9 @@ class TypedStepTest {
           kill target=n1 target=n2 | target=n2
           rearm now | Unexpected “now”
           client-read k expectValue=1 | Unexpected
+          activate-policy nowhere.lua | not a file, a shipped policy
+          activate-policy previous | No other policy
+          activate-policy | policy
           revert 1 | only in a scenario
           """)
   void mistakeIsExplained(String typed, String expected) {
@@ -73,6 +85,49 @@ class TypedStepTest {
         .isInstanceOfSatisfying(
             TypedStep.MistakeException.class,
             e -> assertThat(Messages.strict(Language.ENGLISH).format(e.text())).contains(expected));
+  }
+
+  @Test
+  void policyIsShippedOrFileOrPrevious(@TempDir Path folder) throws Exception {
+    PolicySource shipped = BuiltInPolicies.source("cost-first", PolicyLanguage.PYTHON);
+    PolicySource mine = PolicySource.of("mine", PolicyLanguage.LUA, "-- mine\n");
+    Files.writeString(folder.resolve("mine.lua"), mine.text());
+    Facts facts = Facts.healthy(3);
+    List.of(shipped, mine, mine).forEach(each -> facts.add(new Fact.PolicyActivated(each, "a", 1)));
+
+    for (String name : List.of("cost-first.py", "mine.lua", "previous")) {
+      assertThat(
+              TypedStep.parse(
+                  List.of("activate-policy", name),
+                  folder,
+                  facts.state(),
+                  new KeyLimits(KeyLimits.MAX_BYTES)))
+          .isEqualTo(
+              new StepAction.Fixed(
+                  new SwitchCommand.ActivatePolicy(
+                      name.equals("mine.lua") ? mine : shipped, OperatorName.current())));
+    }
+  }
+
+  @Test
+  void policyStepOfFileHasLinesOrShippedName() throws Exception {
+    assertThat(policyOf("'a.py','lines':['x','','y']"))
+        .isEqualTo(PolicySource.of("a", PolicyLanguage.PYTHON, "x\n\ny\n"));
+    assertThat(policyOf("'conservative.lua'"))
+        .isEqualTo(BuiltInPolicies.source("conservative", PolicyLanguage.LUA));
+    assertThatThrownBy(() -> policyOf("'a.lua'")).hasMessageContaining("not a shipped policy");
+    assertThatThrownBy(() -> policyOf("'../a.lua'")).hasMessageContaining(".lua or .py");
+    assertThatThrownBy(() -> policyOf("'a.lua','lines':[1]")).hasMessageContaining("lines");
+    assertThatThrownBy(
+            () -> policyOf("'a.lua','lines':['" + "x".repeat(PolicySource.MAX_BYTES) + "']"))
+        .hasMessageContaining("bytes");
+  }
+
+  private static PolicySource policyOf(String fields) throws Exception {
+    Located json =
+        Located.parse("", ("{'do':'activate-policy','policy':" + fields + "}").replace('\'', '"'));
+    Step step = StepKinds.read("", json, new StepKinds.Context(3, 1_000, STATE.workload()));
+    return ((SwitchCommand.ActivatePolicy) step.action().sampleCommand().orElseThrow()).policy();
   }
 
   @Test

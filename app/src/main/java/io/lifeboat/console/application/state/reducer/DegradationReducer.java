@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.Treatment;
@@ -161,7 +162,9 @@ final class DegradationReducer {
           if (draft.policy.source() != null) {
             draft.addFlip(at, true, null);
           }
-          draft.policy = new PolicyState(f.policy(), f.by(), f.sinceMillis(), null);
+          PolicyState was = draft.policy;
+          PolicySource previous = f.policy().equals(was.source()) ? was.previous() : was.source();
+          draft.policy = new PolicyState(f.policy(), f.by(), f.sinceMillis(), null, previous);
         });
   }
 
@@ -176,7 +179,8 @@ final class DegradationReducer {
   private static DegradationState withPolicyFault(
       DegradationState before, @Nullable LastPolicyFault trouble) {
     PolicyState was = before.policy();
-    PolicyState now = new PolicyState(was.source(), was.by(), was.sinceMillis(), trouble);
+    PolicyState now =
+        new PolicyState(was.source(), was.by(), was.sinceMillis(), trouble, was.previous());
     return with(before, draft -> draft.policy = now);
   }
 

@@ -69,7 +69,7 @@ class CourseInDocsTest {
                         .sum())
             .toList();
 
-    assertThat(minutes).hasSize(4);
+    assertThat(minutes).hasSameSizeAs(BuiltInDrills.Chapter.values());
     assertThat(minutes.getFirst()).isBetween(120, 240);
     assertThat(minutes.stream().mapToInt(Integer::intValue).sum()).isLessThanOrEqualTo(480);
   }

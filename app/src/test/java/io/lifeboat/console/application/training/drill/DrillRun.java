@@ -12,6 +12,7 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.BreakerState;
@@ -20,17 +21,24 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.console.application.files.BuiltInFile;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /** A drill by facts that are made up: three nodes, n1 leads term 1 and dies. */
 public final class DrillRun {
@@ -49,6 +57,11 @@ public final class DrillRun {
   /** A drill that asks for everything once. */
   public static String text() {
     return BuiltInDrills.load("the-leader-dies").text();
+  }
+
+  /** The drill "the-campaign" as older recordings hold it. */
+  public static Drill formerCampaign() {
+    return BuiltInFile.read("drills/former", "the-campaign.json", DrillParser::read);
   }
 
   /** It has begun. */
@@ -141,8 +154,26 @@ public final class DrillRun {
   /** A quarter of a second with these requests. */
   public DrillRun requests(RequestCounts counts, Latencies latencies) {
     long slot = DueRequests.slotMsOf(records().getLast().atMicros());
-    List<DueRequests> due =
-        List.of(new DueRequests(slot, RequestPriority.NORMAL, counts, latencies));
+    return report(List.of(new DueRequests(slot, RequestPriority.NORMAL, counts, latencies)));
+  }
+
+  /** So many seconds in which each request of the shop has these outcomes, every answer in 5 ms. */
+  public DrillRun shop(int seconds, Function<ShopRequest, RequestCounts> outcomes) {
+    for (int i = 0; i < seconds * 4; i++) {
+      long slot = DueRequests.slotMsOf(records().getLast().atMicros());
+      List<DueRequests> due = new ArrayList<>();
+      for (ShopRequest each : ShopRequest.values()) {
+        RequestCounts counts = outcomes.apply(each);
+        RequestClass sent = each.requestClass();
+        Latencies latencies = new Latencies(Map.of(5L, counts.answered()));
+        due.add(new DueRequests(slot, sent.priority(), counts, latencies, sent.kind(), null));
+      }
+      report(due);
+    }
+    return this;
+  }
+
+  private DrillRun report(List<DueRequests> due) {
     var breaker = Degradations.breaker(BreakerState.CLOSED);
     return pause(250)
         .tell(

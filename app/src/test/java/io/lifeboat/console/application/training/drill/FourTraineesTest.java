@@ -41,6 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Every shipped drill and incident, played on real clusters by trainees who see only what a trainee
  * sees. The plays mostly wait, so several run at once. {@code -Ddrill.names=REGEX} selects drills.
+ * The drills on degradation have {@code DegradationDrillsPlayedTest}.
  */
 @Tag("slow")
 @Timeout(3_600)
@@ -142,7 +143,9 @@ class FourTraineesTest {
       throws Exception {
     playAll(
         Stream.concat(
-                BuiltInDrills.NAMES.stream().map(BuiltInDrills::load),
+                BuiltInDrills.NAMES.stream()
+                    .filter(name -> !BuiltInDrills.Chapter.DEGRADATION.drills().contains(name))
+                    .map(BuiltInDrills::load),
                 BuiltInIncidents.all().stream().map(Incident::drill))
             .map(drill -> new SeededDrill(adapt.apply(drill), SEED)),
         order,

@@ -42,10 +42,11 @@ import tools.jackson.databind.node.ObjectNode;
  * @param verdicts the oracle's, on service, data, margin and protections
  */
 record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> notes) {
-  /** The oracle judges repairs. Planned changes have {@code PlannedChangesPlayedTest}. */
+  /** The oracle judges repairs. Planned changes and the drills on degradation have other tests. */
   private static final List<String> DRILLS =
       Stream.of(BuiltInDrills.NAMES, BuiltInDrills.WITH_ETCD, BuiltInIncidents.NAMES)
           .flatMap(List::stream)
+          .filter(name -> !BuiltInDrills.Chapter.DEGRADATION.drills().contains(name))
           .toList();
 
   /** Is never due. It keeps the drill from ending in the middle of a mistake. */

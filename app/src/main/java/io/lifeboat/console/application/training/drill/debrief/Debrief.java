@@ -32,6 +32,7 @@ import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.Holds;
 import io.lifeboat.console.application.training.drill.score.ObservedStore;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
+import io.lifeboat.console.application.training.drill.score.Shares;
 import io.lifeboat.console.application.training.drill.score.StartedMalfunction;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
@@ -175,7 +176,12 @@ public record Debrief(
     if (due.counts().ended() == 0) {
       return List.of();
     }
-    List<Text> sentences = new ArrayList<>(AccountFormatter.sentences(due));
+    List<Text> sentences = new ArrayList<>();
+    for (TaskState task : progress.tasks()) {
+      int number = DrillFormatter.taskNumber(progress.drill(), task.task().id());
+      Shares.figureOf(task, number, progress).ifPresent(sentences::add);
+    }
+    sentences.addAll(AccountFormatter.sentences(due));
     long unserved = score.times().unservedMicros();
     if (unserved >= RecentService.OVERDUE_MICROS && !progress.drill().isAboutOverload()) {
       sentences.add(Text.of(DrillMsg.STALLED, unserved / 1e6));

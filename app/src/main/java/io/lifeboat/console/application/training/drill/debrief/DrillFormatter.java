@@ -12,11 +12,13 @@ import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
+import io.lifeboat.console.application.training.drill.file.RequestGroup;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
+import io.lifeboat.console.application.training.drill.score.Shares;
 import io.lifeboat.console.application.training.drill.score.TraineeAction;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,6 +167,15 @@ public final class DrillFormatter {
               latency.mostMs(),
               latency.heldMs() / MS_PER_SECOND,
               within);
+      case Standard.Answered asks ->
+          Text.of(
+              DrillMsg.STANDARD_ANSWERED,
+              describe(asks.share()),
+              asks.heldMs() / MS_PER_SECOND,
+              within);
+      case Standard.KeepAnswering keep ->
+          Text.of(DrillMsg.STANDARD_KEEP_ANSWERING, describe(keep.share()));
+      case Standard.KeepValues keep -> Text.of(DrillMsg.STANDARD_KEEP_VALUES, keep.leastPercent());
       case Standard.ValuesRight _ -> Text.of(DrillMsg.STANDARD_VALUES, within);
       case Standard.ReplicasAgree _ -> Text.of(DrillMsg.STANDARD_AGREE, within);
       case Standard.NothingBroken nothing ->
@@ -191,6 +202,14 @@ public final class DrillFormatter {
           Text.of(DrillMsg.STANDARD_KEEP_SERVING, keep.mostMs() / MS_PER_SECOND);
       case Standard.KeepData _ -> Text.of(DrillMsg.STANDARD_KEEP_DATA);
     };
+  }
+
+  private static Text describe(Standard.Share share) {
+    List<Text> groups = share.groups().stream().map(RequestGroup::label).toList();
+    return Text.of(
+        DrillMsg.SHARES,
+        Text.of(DrillMsg.SHARE, share.leastPercent(), groups),
+        Shares.describeAnswer(share));
   }
 
   /** A diagnosis with its nodes, and with the person who gave it. */

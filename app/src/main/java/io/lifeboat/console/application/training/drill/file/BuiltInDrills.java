@@ -16,10 +16,17 @@ public final class BuiltInDrills {
         "the-leader-dies",
         "all-processes-run",
         "after-the-power-failure",
-        "the-campaign",
         "thunderstorm",
         "work-on-the-switches",
         "whatever-it-is"),
+    DEGRADATION(
+        CourseMsg.CHAPTER_DEGRADATION,
+        "the-campaign",
+        "the-crawler",
+        "no-majority",
+        "stop-the-damage",
+        "the-new-policy",
+        "left-on"),
     FINDING_THE_CAUSE(
         CourseMsg.CHAPTER_CAUSE,
         "now-and-then",
@@ -83,7 +90,7 @@ public final class BuiltInDrills {
 
   /** The faults that are solved in the console. */
   public static final List<String> NAMES =
-      drillsOf(Chapter.FIRST_RESPONSE, Chapter.FINDING_THE_CAUSE);
+      drillsOf(Chapter.FIRST_RESPONSE, Chapter.DEGRADATION, Chapter.FINDING_THE_CAUSE);
 
   /** The faults that are solved with etcdctl. */
   public static final List<String> WITH_ETCD = Chapter.IN_TERMINAL.drills();
@@ -109,11 +116,12 @@ public final class BuiltInDrills {
 
   /**
    * Recordings up to 1.0.0 hold built-in drills without a checklist. Returns the goals of such a
-   * drill, and null for a user's own, even if that began as a copy.
+   * drill, and null for a user's own, even if that began as a copy. The folder "former" has the
+   * drills that were rewritten since.
    */
   public static @Nullable Goals presentGoalsOf(Drill recorded) {
     String file = recorded.id() + SUFFIX;
-    return Stream.of("drills", "drills/blind", "incidents")
+    return Stream.of("drills", "drills/blind", "drills/former", "incidents")
         .filter(folder -> BuiltInFile.exists(folder, file))
         .map(folder -> BuiltInFile.read(folder, file, DrillParser::read))
         .filter(builtIn -> outline(builtIn).equals(outline(recorded)))

@@ -60,8 +60,7 @@ public final class DrillParser {
       Property.constant("conceal", Concealment.NOTHING);
   public static final Property<Shape.Obj> CLUSTER =
       Property.of("cluster", Shape.Obj.of(FileError.DRILL_CLUSTER.of()).with(ClusterFields.ALL));
-  public static final Property<Shape.ListOf> PREPARATION =
-      MalfunctionReader.steps("preparation", 0);
+  public static final Property<Shape.ListOf> PREPARATION = DrillSteps.property("preparation", 0);
   public static final Property<Shape.ListOf> MALFUNCTIONS = MalfunctionReader.MALFUNCTIONS;
 
   private static final Property<Shape.Whole> TOLERATES =
@@ -196,7 +195,7 @@ public final class DrillParser {
     InitialCluster initialCluster = readCluster(file.object(CLUSTER));
     Limits limits = readLimits(file.object(LIMITS));
     List<Step> preparation =
-        StepKinds.readAll(
+        DrillSteps.read(
             file.list(PREPARATION),
             new StepKinds.Context(
                 initialCluster.nodes(), PREPARATION_MS, initialCluster.workload()),

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.file;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import java.util.List;
@@ -22,7 +23,12 @@ public record Malfunction(MalfunctionKind kind, List<Step> steps, long repairedA
   public boolean isCausedBy(Command command) {
     return MalfunctionKind.of(command, null)
         .map(caused -> caused.family() == kind.family() || kind == MalfunctionKind.SLOW_CLIENT)
-        .orElse(kind == MalfunctionKind.BAD_WRITE);
+        .orElse(
+            switch (kind) {
+              case WRONG_RULE -> command instanceof SwitchCommand.ActivatePolicy;
+              case FORGOTTEN_SWITCH -> command instanceof SwitchCommand;
+              default -> kind == MalfunctionKind.BAD_WRITE;
+            });
   }
 
   /** Whether a trainee who sees what the command does would rightly diagnose this kind. */

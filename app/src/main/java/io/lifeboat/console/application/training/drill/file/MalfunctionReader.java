@@ -18,7 +18,7 @@ final class MalfunctionReader {
 
   private static final Property<Shape.Words<MalfunctionKind>> KIND =
       Property.constant("kind", MalfunctionKind.class);
-  private static final Property<Shape.ListOf> STEPS = steps("steps", 1);
+  private static final Property<Shape.ListOf> STEPS = DrillSteps.property("steps", 1);
   private static final Property<Shape.Whole> REPAIRED_AFTER =
       Property.whole("repairedAfterMs", 0, DrillParser.MAX_TIME_MS, 0);
   private static final Shape.Obj MALFUNCTION =
@@ -49,16 +49,6 @@ final class MalfunctionReader {
   MalfunctionReader(InitialCluster initialCluster, Limits limits) {
     this.initialCluster = initialCluster;
     this.limits = limits;
-  }
-
-  static Property<Shape.ListOf> steps(String name, int least) {
-    int most = DrillParser.MAX_STEPS;
-    return Property.list(
-        name,
-        StepKinds.TIMED,
-        least,
-        most,
-        FileError.LIST_FROM_TO.of(least, most, FileError.STEPS.of()));
   }
 
   List<MalfunctionPool> read(ObjectReader drill) {
@@ -93,7 +83,7 @@ final class MalfunctionReader {
     return fields.locate(
         new Malfunction(
             kind,
-            StepKinds.readAll(fields.list(STEPS), context, mistakes),
+            DrillSteps.read(fields.list(STEPS), context, mistakes),
             fields.wholeNumberUpTo(REPAIRED_AFTER, limits.timeMs())),
         fields.place(KIND));
   }

@@ -24,10 +24,16 @@ public sealed interface Standard {
         || this instanceof Members
         || this instanceof Voters
         || this instanceof Latency
+        || (this instanceof Answered asks && !asks.duringFault())
         || this instanceof ValuesRight
         || this instanceof HasSpace
         || this instanceof Healthy
         || this instanceof KeyHas;
+  }
+
+  /** Whether it is about the clients while the fault lasts. */
+  default boolean isMitigation() {
+    return this instanceof Mitigate || (this instanceof Answered asks && asks.duringFault());
   }
 
   default boolean asksForCause() {
@@ -178,6 +184,30 @@ public sealed interface Standard {
 
   /** 99 % of all requests are answered within this time. */
   record Latency(long mostMs, long heldMs) implements Timed {}
+
+  /**
+   * The share that each of these groups must get answered within {@code mostMs}.
+   *
+   * @param fresh whether only the leader's answers count
+   */
+  record Share(List<RequestGroup> groups, int leastPercent, long mostMs, boolean fresh) {
+    public Share {
+      groups = List.copyOf(groups);
+    }
+  }
+
+  /**
+   * Recent requests get this share.
+   *
+   * @param duringFault whether it is too late once the faults have ended
+   */
+  record Answered(Share share, boolean duringFault, long heldMs) implements Timed {}
+
+  /** The requests from the first fault to the end get this share. */
+  record KeepAnswering(Share share) implements Standing {}
+
+  /** This share of the prepared keys never holds the result of a bad write. */
+  record KeepValues(int leastPercent) implements Standing {}
 
   /** Clients are served, and no key holds the result of a bad write. */
   record ValuesRight(long heldMs) implements Timed {}

@@ -70,6 +70,13 @@ final class StandardReader {
   private static final Property<Shape.Text> FLAG =
       Property.text("flag", FileError.A_FLAG.of(), MAX_VALUE_CHARS).optional();
 
+  private static final Property<Shape.WordList<RequestGroup>> REQUESTS =
+      Property.words("requests", Shape.Words.of(RequestGroup.class));
+  private static final Property<Shape.Whole> PERCENT = Property.whole("leastPercent", 1, 100);
+  private static final Property<Shape.Whole> IN_TIME = Property.whole("mostMs", 1, 10_000, 1_000);
+  private static final Property<Shape.Flag> FRESH = Property.flag("fresh", false);
+  private static final Property<Shape.Flag> DURING_FAULT = Property.flag("duringFault", false);
+
   static final Shape.Tagged SHAPE = shape();
 
   private final List<MalfunctionPool> malfunctions;
@@ -101,6 +108,7 @@ final class StandardReader {
     add(kinds, "voters", COUNT, UNWANTED, HELD, WITHIN);
     add(kinds, "leader", NODES, HELD, WITHIN);
     add(kinds, "latency", LATENCY, HELD, WITHIN);
+    add(kinds, "answered", REQUESTS, PERCENT, IN_TIME, FRESH, DURING_FAULT, HELD, WITHIN);
     add(kinds, "values-right", HELD, WITHIN);
     add(kinds, "replicas-agree", WITHIN);
     add(kinds, "nothing-broken", HELD, WITHIN);
@@ -113,6 +121,8 @@ final class StandardReader {
     add(kinds, "leader-last");
     add(kinds, "backup-first");
     add(kinds, "keep-serving", OUTAGE);
+    add(kinds, "keep-answering", REQUESTS, PERCENT, IN_TIME, FRESH);
+    add(kinds, "keep-values", PERCENT);
     add(kinds, "keep-data");
     return new Shape.Tagged("standard", FileError.A_STANDARD.of(), DO, kinds);
   }
@@ -146,6 +156,10 @@ final class StandardReader {
           new Standard.Voters((int) fields.wholeNumberOr(COUNT, 0), fields.word(UNWANTED), heldMs);
       case "leader" -> new Standard.Leader(readNodes(fields, NODES), heldMs);
       case "latency" -> new Standard.Latency(fields.wholeNumber(LATENCY), heldMs);
+      case "answered" ->
+          new Standard.Answered(readShare(fields), fields.yesOrNo(DURING_FAULT), heldMs);
+      case "keep-answering" -> new Standard.KeepAnswering(readShare(fields));
+      case "keep-values" -> new Standard.KeepValues((int) fields.wholeNumber(PERCENT));
       case "values-right" -> new Standard.ValuesRight(heldMs);
       case "replicas-agree" -> new Standard.ReplicasAgree();
       case "nothing-broken" -> new Standard.NothingBroken(heldMs);
@@ -169,6 +183,14 @@ final class StandardReader {
       case "keep-data" -> new Standard.KeepData();
       default -> throw new IllegalArgumentException(fields.tag());
     };
+  }
+
+  private static Standard.Share readShare(ObjectReader fields) {
+    return new Standard.Share(
+        fields.words(REQUESTS),
+        (int) fields.wholeNumber(PERCENT),
+        fields.wholeNumber(IN_TIME),
+        fields.yesOrNo(FRESH));
   }
 
   private Standard readDiagnosis(ObjectReader fields) {

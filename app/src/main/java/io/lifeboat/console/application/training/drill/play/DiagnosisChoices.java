@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill.play;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.MalfunctionKind.Family;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.Standard;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -47,6 +48,16 @@ final class DiagnosisChoices {
           MalfunctionKind.DISK_WIPED,
           MalfunctionKind.STORE_NEARLY_FULL);
 
+  /** The same for all such drills, because two of these kinds are never drawn as wrong choices. */
+  private static final Set<MalfunctionKind> FOR_CUSTOMERS =
+      Set.of(
+          MalfunctionKind.NODE_ISOLATED,
+          MalfunctionKind.BAD_WRITE,
+          MalfunctionKind.OVERLOAD,
+          MalfunctionKind.RETRY_STORM,
+          MalfunctionKind.WRONG_RULE,
+          MalfunctionKind.FORGOTTEN_SWITCH);
+
   private DiagnosisChoices() {}
 
   /** With an external engine, the list is that of its runbook. */
@@ -61,6 +72,13 @@ final class DiagnosisChoices {
     if (drill.needsTerminal()) {
       return Stream.of(MalfunctionKind.values())
           .filter(kind -> IN_TERMINAL.contains(kind) || (actual.contains(kind) && !kind.isDeath()))
+          .toList();
+    }
+    if (drill.asksFor(Standard.Answered.class) && !drill.isOnCall()) {
+      return Stream.concat(FOR_CUSTOMERS.stream(), actual.stream())
+          .map(kind -> kind.isDeath() ? MalfunctionKind.NODE_KILLED : kind)
+          .distinct()
+          .sorted()
           .toList();
     }
     return drill.isOnCall() ? all(actual) : of(actual, seed);

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepScheduler;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
 import io.lifeboat.console.application.training.drill.file.Cue;
@@ -91,6 +92,7 @@ final class DrillDirector {
     private StepExecutor.@Nullable ResolvedRoles roles;
     private List<NodeId> at = List.of();
     private boolean begun;
+    private boolean isTeamCalled;
     private boolean repaired;
     private final Set<CommandId> unanswered = new HashSet<>();
     private int stepsDone;
@@ -340,17 +342,21 @@ final class DrillDirector {
       long after = running.malfunction.repairedAfterMs();
       if (after > 0
           && running.begun
-          && !running.repaired
+          && !running.isTeamCalled
           && started.kind() == running.malfunction.kind()
           && started.nodes().equals(running.at)) {
-        running.repaired = true;
+        running.isTeamCalled = true;
+        // A job goes on writing until its team has stopped it.
+        running.repaired = started.kind() != MalfunctionKind.BAD_WRITE;
         scheduler.schedule(
             TimeUnit.MICROSECONDS.toNanos(
                 agendaMicros(progress, diagnosed) + after * MICROS_PER_MS),
-            () ->
-                executor
-                    .faultsOf(running.commands)
-                    .forEach(fault -> submitter.submit(new NemesisCommand.RevertFault(fault))));
+            () -> {
+              running.repaired = true;
+              executor
+                  .faultsOf(running.commands)
+                  .forEach(fault -> submitter.submit(new NemesisCommand.RevertFault(fault)));
+            });
       }
     }
   }

@@ -3,7 +3,10 @@ package io.lifeboat.console.application.training.drill.score;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LinkState;
@@ -140,6 +143,20 @@ record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition t
               .filter(each -> each.retryFactor() > 2 && seen.service().leaderReady())
               .map(each -> Text.of(EvidenceMsg.RETRIES, each.retryFactor()))
               .orElse(null);
+      case WRONG_RULE ->
+          seen.degradation().treatments().stream()
+                  .filter(each -> each.cause() == TreatmentCause.POLICY)
+                  .filter(each -> each.priority() == RequestPriority.CRITICAL)
+                  .anyMatch(
+                      each ->
+                          each.treatment() == Treatment.READ_ONLY
+                              || each.treatment() == Treatment.SHED)
+              ? Text.of(EvidenceMsg.REFUSED_BY_POLICY)
+              : null;
+      case FORGOTTEN_SWITCH ->
+          seen.degradation().switches().values().stream().anyMatch(each -> each.isForced())
+              ? Text.of(EvidenceMsg.FORCED)
+              : null;
       case SILENT_CHANGE,
           SOFTWARE_BUG,
           BAD_WRITE,

@@ -21,6 +21,9 @@ final class DataCheck {
   /** A check expires by age. If a hidden fault ended it, the list would announce that fault. */
   private static final long VALID_MICROS = 30_000_000;
 
+  /** A drill may have hundreds of keys. */
+  private static final int KEYS_NAMED = 5;
+
   private DataCheck() {}
 
   static Finding of(DrillProgress progress) {
@@ -129,7 +132,9 @@ final class DataCheck {
     return wrongKeys.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Finding.open(ChecklistMsg.WRONG_VALUES, wrongKeys.stream().sorted().toList())
+            Finding.open(
+                    ChecklistMsg.WRONG_VALUES,
+                    wrongKeys.stream().sorted().limit(KEYS_NAMED).toList())
                 .askedIf(isAsked));
   }
 
@@ -159,6 +164,7 @@ final class DataCheck {
     }
     List<String> unread =
         progress.drill().preparedKeys().stream()
+            .limit(KEYS_NAMED)
             .filter(key -> !wasRead(key, validFrom, progress))
             .toList();
     return unread.isEmpty()

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record DataSafety(
     IntactReplicaTracker copies,
     StoredValues values,
+    BadWrites badWrites,
     ObservedStore store,
     MaskedDamage masked,
     @Nullable Long riskMicros,
@@ -28,6 +29,7 @@ public record DataSafety(
     return new DataSafety(
         IntactReplicaTracker.ALL_INTACT,
         StoredValues.atStart(drill, state),
+        BadWrites.NONE,
         ObservedStore.of(state),
         MaskedDamage.NONE,
         null,

@@ -64,6 +64,7 @@ final class DrillProgressReducer {
   private List<Acknowledgement> acknowledged;
   private IntactReplicaTracker intactReplicas;
   private StoredValues values;
+  private BadWrites badWrites;
   private final ObservedStore store;
   private final ClusterLeft left;
   private final ChangeProgress change;
@@ -88,6 +89,7 @@ final class DrillProgressReducer {
     acknowledged = was.response().acknowledged();
     intactReplicas = was.data().copies();
     values = was.data().values();
+    badWrites = was.data().badWrites();
     store = was.data().store().next(transition);
     left = was.left().next(was, transition);
     change = was.change().next(was, transition);
@@ -264,7 +266,7 @@ final class DrillProgressReducer {
         malfunctions,
         evidence,
         new TraineeResponse(actions, diagnoses, acknowledged),
-        new DataSafety(intactReplicas, values, store, masked, riskMicros, riskedBy),
+        new DataSafety(intactReplicas, values, badWrites, store, masked, riskMicros, riskedBy),
         left,
         change,
         causedOutage,
@@ -287,7 +289,7 @@ final class DrillProgressReducer {
     } else if (request.command() instanceof OperatorCommand.ClientWrite write
         && !malfunctions.isEmpty()
         && malfunctions.getLast().kind() == MalfunctionKind.BAD_WRITE) {
-      values = values.withWrite(write.key(), false, transition.at());
+      badWrites = badWrites.withRequest(request.id(), write.key());
     }
   }
 
@@ -404,6 +406,10 @@ final class DrillProgressReducer {
   }
 
   private void onCommandCompleted(Fact.CommandCompleted f) {
+    badWrites
+        .spoiledBy(f.id(), f.outcome())
+        .ifPresent(key -> values = values.withWrite(key, false, transition.at()));
+    badWrites = badWrites.withOutcome(f.id(), f.outcome());
     for (TraineeAction action : actions) {
       if (action.id().equals(f.id())
           && f.outcome() instanceof Outcome.Ok

@@ -1,13 +1,19 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.file.RequestGroup;
 import io.lifeboat.console.application.training.drill.score.Checklist.Finding;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Checks that clients are served, and that the trainee caused them no needless outage. */
 final class ServiceCheck {
@@ -27,9 +33,26 @@ final class ServiceCheck {
   static Finding ofPresent(DrillProgress progress, ConsoleState state) {
     return findObstacle(progress, state)
         .map(open -> open.askedIf(progress.causedOutage() != null || progress.asksForRecovery()))
-        .orElseGet(
-            () ->
-                Finding.met(state.workload().enabled() ? ChecklistMsg.SERVED : ChecklistMsg.IDLE));
+        .orElseGet(() -> describeService(state));
+  }
+
+  /** The item holds during an overload although some requests are shed, so it names the others. */
+  private static Finding describeService(ConsoleState state) {
+    Requests recent = RecentService.of(state).aged();
+    Map<Boolean, List<Text>> served =
+        RequestGroup.occurringIn(recent).stream()
+            .collect(
+                Collectors.partitioningBy(
+                    group -> group.of(recent).counts().answeredPercent() >= LEAST_SERVED_PERCENT,
+                    Collectors.mapping(RequestGroup::label, Collectors.toList())));
+    List<Text> yes = served.getOrDefault(true, List.of());
+    List<Text> no = served.getOrDefault(false, List.of());
+    if (yes.isEmpty() || (no.isEmpty() && recent.shop().isEmpty())) {
+      return Finding.met(state.workload().enabled() ? ChecklistMsg.SERVED : ChecklistMsg.IDLE);
+    }
+    return no.isEmpty()
+        ? Finding.met(ChecklistMsg.SERVED_ALL, yes)
+        : Finding.met(ChecklistMsg.SERVED_SOME, yes, no);
   }
 
   static Optional<Finding> findObstacle(DrillProgress progress, ConsoleState state) {

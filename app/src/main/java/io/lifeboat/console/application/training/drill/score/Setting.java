@@ -19,6 +19,7 @@ import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.Standard;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -109,7 +110,9 @@ record Setting(Kind kind, String name) {
           now.switchesOn().contains(SwitchName.valueOf(name))
               || !start.switchesOn().contains(SwitchName.valueOf(name));
       case DEGRADE_SWITCH ->
-          position(now) == SwitchPosition.AUTO || position(now) == position(start);
+          position(now) == SwitchPosition.AUTO
+              || position(now) == position(start)
+              || isIdle(now, drill);
       case LEVEL -> chosenLevel(now) == null || chosenLevel(now) == chosenLevel(start);
       // No command brings the built-in rules back, so a shipped policy stands for them.
       case POLICY ->
@@ -125,6 +128,13 @@ record Setting(Kind kind, String name) {
                           || drill.changes().stream().anyMatch(each -> each.flag().equals(flag))
                           || EngineAdapters.of(now).isHarmless(flag, drill.isAboutSpace()));
     };
+  }
+
+  /** Without a policy, "off" is the same as "auto". Older drills' recordings keep their scores. */
+  private boolean isIdle(ConsoleState now, Drill drill) {
+    return position(now) == SwitchPosition.FORCED_OFF
+        && !tolerance(now, drill).degrades()
+        && drill.asksFor(Standard.Answered.class);
   }
 
   /** Whether it makes the gateway serve less. Only its author knows what a policy does. */

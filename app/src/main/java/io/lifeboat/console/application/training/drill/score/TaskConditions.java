@@ -1,10 +1,8 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.account.Requests;
-import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -15,7 +13,6 @@ import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.ObservedNode;
-import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.StoreUse;
 import io.lifeboat.console.application.state.TrafficSummary;
@@ -28,8 +25,8 @@ import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillPr
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -66,6 +63,8 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
       case Standard.Voters voters -> checkVoters(voters).or(this::checkService);
       case Standard.Leader leader -> checkService().or(() -> checkLeader(leader.nodes()));
       case Standard.Latency latency -> checkLatency(latency.mostMs());
+      case Standard.Answered asks ->
+          Shares.findMissing(asks.share(), recent(asks.share().mostMs()));
       case Standard.KeyHas key ->
           require(
               key.value().equals(external().keys().get(key.key())),
@@ -136,24 +135,19 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
         : require(wanted.contains(leader), DrillMsg.MISSING_LEADER, leader);
   }
 
-  /** Judges the requests that have had their time, so one without an answer counts as slow. */
   private Optional<Text> checkLatency(long mostMs) {
-    ServiceAccount account = now.client().account();
-    long reported = account.slots().isEmpty() ? 0 : account.slots().getLast().fromMicros();
-    long age = mostMs * 1_000 + ServiceAccount.SLOT_MICROS;
-    Requests due =
-        account.between(now.nowMicros() - age - RecentService.WINDOW_MICROS, reported - age);
-    long all = due.counts().ended() + due.counts().open();
-    if (all == 0) {
-      return Optional.of(Text.of(DrillMsg.MISSING_REQUESTS));
-    }
-    long fast =
-        due.latencies().ms().entrySet().stream()
-            .filter(bucket -> bucket.getKey() <= Latencies.bucketMs(mostMs * 1_000))
-            .mapToLong(Map.Entry::getValue)
-            .sum();
-    long percent = 100 * fast / all;
-    return require(percent >= PERCENTILE, DrillMsg.MISSING_LATENCY, percent, mostMs);
+    OptionalLong percent = Shares.percentInTime(recent(mostMs), mostMs, /* fresh= */ false);
+    return percent.isEmpty()
+        ? Optional.of(Text.of(DrillMsg.MISSING_REQUESTS))
+        : require(
+            percent.getAsLong() >= PERCENTILE,
+            DrillMsg.MISSING_LATENCY,
+            percent.getAsLong(),
+            mostMs);
+  }
+
+  private Requests recent(long mostMs) {
+    return Shares.recent(now, now.nowMicros(), mostMs);
   }
 
   private Optional<Text> checkSpace() {

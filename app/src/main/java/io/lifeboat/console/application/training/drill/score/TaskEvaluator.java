@@ -53,6 +53,12 @@ final class TaskEvaluator {
         && OtherTeam.hasMendedAll(progress)) {
       return now.markMissed(transition.at());
     }
+    if (standard instanceof Standard.Answered asks
+        && asks.duringFault()
+        && hasFault(transition.before())
+        && !hasFault(transition.after())) {
+      return now.markMissed(transition.at());
+    }
     Long done = doneMicros(task, standard, progress, transition);
     Long since = standard instanceof Standard.ReplicasAgree ? null : now.heldSinceMicros();
     if (done == null && since != null) {
@@ -92,6 +98,10 @@ final class TaskEvaluator {
     return switch (standing) {
       case Standard.KeepServing(long most) ->
           progress.unservedMicros(at) - progress.excusedMicros(at) > most * MICROS_PER_MS;
+      case Standard.KeepAnswering(Standard.Share share) ->
+          progress.end() != null
+              && Shares.findMissing(share, Shares.sinceFirstFault(share, progress)).isPresent();
+      case Standard.KeepValues(int least) -> Shares.percentNeverWrong(progress) < least;
       case Standard.LeaderLast() -> progress.change().tookLeaderEarly();
       case Standard.BackupFirst() -> progress.change().beganWithoutBackup();
       // Until the end, a later restore can bring the writes back.
@@ -142,7 +152,7 @@ final class TaskEvaluator {
         && RecordedValue.matches(asked.value(), answer.value());
   }
 
-  private static long firstMalfunctionMicros(DrillProgress progress) {
+  static long firstMalfunctionMicros(DrillProgress progress) {
     return progress.malfunctions().isEmpty()
         ? progress.time().begunMicros()
         : progress.malfunctions().getFirst().atMicros();
@@ -221,6 +231,7 @@ final class TaskEvaluator {
       case Standard.Mitigate _ ->
           !progress.malfunctions().isEmpty()
               && (task.heldSinceMicros() != null || !OtherTeam.hasMendedAll(progress));
+      case Standard.Answered asks -> !asks.duringFault() || hasFault(now);
       case Standard.NothingBroken _ ->
           now.ledger().active().isEmpty() && progress.data().copies().lacking().isEmpty();
 
@@ -234,6 +245,10 @@ final class TaskEvaluator {
           false;
       default -> true;
     };
+  }
+
+  private static boolean hasFault(ConsoleState state) {
+    return !state.ledger().active().isEmpty();
   }
 
   private static boolean hasOutgrownQuota(DrillProgress progress, ConsoleState now) {

@@ -46,7 +46,7 @@ public record TaskState(
 
   /** For tasks that were given: a mitigation comes first, then the newest. */
   public static final Comparator<TaskState> URGENT_FIRST =
-      Comparator.comparing((TaskState each) -> !(each.task.standard() instanceof Standard.Mitigate))
+      Comparator.comparing((TaskState each) -> !each.task.standard().isMitigation())
           .thenComparingLong(each -> -Objects.requireNonNull(each.givenMicros));
 
   private static final long MICROS_PER_MS = 1_000;

@@ -375,6 +375,7 @@ class FairScoreTest {
                       switch (task.standard()) {
                         case Standard.Diagnose _, Standard.QueueShort _ -> false;
                         case Standard.Voters _, Standard.Leader _, Standard.ValuesRight _ -> false;
+                        case Standard.Answered _, Standard.KeepValues _ -> false;
                         case Standard.Act act -> act.commands().contains("compare-replicas");
                         default -> true;
                       })

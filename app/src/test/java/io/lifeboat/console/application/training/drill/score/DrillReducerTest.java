@@ -357,8 +357,7 @@ class DrillReducerTest {
 
   @Test
   void overloadTaskNeedsShortQueueAndServedCriticalRequests() {
-    DrillRun run =
-        DrillRun.begun("the-campaign", BuiltInDrills.load("the-campaign").text(), 7).cue("level");
+    DrillRun run = DrillRun.begun("the-campaign", DrillRun.formerCampaign().text(), 7).cue("level");
     assertThat(stageAfterTraffic(run, 0, 0)).as("before the overload").isEqualTo(Stage.OPEN);
 
     run.tell(
@@ -382,7 +381,7 @@ class DrillReducerTest {
   @Test
   void refusingAllWritesUnderOverloadIsUnneededAndAnOutage() {
     DrillRun run =
-        DrillRun.begun("the-campaign", BuiltInDrills.load("the-campaign").text(), 7)
+        DrillRun.begun("the-campaign", DrillRun.formerCampaign().text(), 7)
             .cue("serve")
             .script(new LogbookCommand.BeginMalfunction("overload", List.of()))
             .trainee(

@@ -1,0 +1,162 @@
+package io.lifeboat.console.application.training.rehearsal;
+
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.drill.debrief.Debrief;
+import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.DrillCluster;
+import io.lifeboat.console.application.training.drill.file.DrillParser;
+import io.lifeboat.console.application.training.drill.play.DrillSession;
+import io.lifeboat.console.application.training.drill.score.Checklist;
+import io.lifeboat.console.application.training.drill.score.DrillReducer;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * One wrong play of each drill on degradation; {@link EveryDrillRehearsedTest} plays the solutions.
+ * {@code -Ddrill.plays=left-on:nothing,the-crawler:shed-batch+stale-reads} plays others, and logs
+ * their debriefs. A play is {@code solution}, {@code nothing}, {@code everything} or switches.
+ */
+@Tag("slow")
+@Timeout(3_600)
+class DegradationDrillsPlayedTest {
+  private static final Logger log = LoggerFactory.getLogger(DegradationDrillsPlayedTest.class);
+  private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
+  private static final long SEED = Long.getLong("drill.seed", 7);
+  private static final String SOLUTION = "solution";
+  private static final String EVERYTHING =
+      "read-only+shed-normal+shed-batch+pause-scans+stale-reads+queue-writes";
+  private static final String WRONG_PLAYS =
+      "the-campaign:shed-normal,the-crawler:shed-batch,no-majority:everything,"
+          + "stop-the-damage:everything,the-new-policy:shed-batch,left-on:stale-reads";
+
+  /** The trainee finishes this long after the last step, rather than wait for the time limits. */
+  private static final long PATIENCE_MS = 25_000;
+
+  @Test
+  void onlyTheSolutionPasses() throws Exception {
+    Map<String, Future<Debrief>> plays = new LinkedHashMap<>();
+    try (ExecutorService pool = Executors.newFixedThreadPool(3)) {
+      for (String name : System.getProperty("drill.plays", WRONG_PLAYS).split(",", -1)) {
+        plays.put(name, pool.submit(() -> play(name)));
+      }
+    }
+    SoftAssertions softly = new SoftAssertions();
+    for (Map.Entry<String, Future<Debrief>> each : plays.entrySet()) {
+      Debrief debrief = each.getValue().get();
+      softly
+          .assertThat(debrief.score().passed())
+          .as("%s: %s", each.getKey(), describe(debrief))
+          .isEqualTo(each.getKey().endsWith(SOLUTION));
+    }
+    softly.assertAll();
+  }
+
+  private static Debrief play(String name) throws Exception {
+    String[] parts = name.split(":", -1);
+    Drill drill = withPlay(BuiltInDrills.load(parts[0]), parts[1]);
+    List<CureStep> steps = CureParser.parse(drill.id(), drill).orElseThrow();
+    long finishMs =
+        PATIENCE_MS
+            + steps.stream()
+                .flatMap(step -> Stream.ofNullable(step.atMs()))
+                .reduce(PATIENCE_MS, Math::max);
+    try (EmbeddedCluster cluster =
+            new EmbeddedCluster(DrillCluster.config(drill, SEED).orElseThrow());
+        DrillSession session = DrillSession.of(cluster, drill, SEED)) {
+      CureRunner runner = new CureRunner(cluster, drill, SEED, steps);
+      RoutineResponder responder = new RoutineResponder(cluster, session);
+      cluster.subscribe(runner);
+      cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
+      Awaitility.await()
+          .atMost(Duration.ofMillis(drill.limits().timeMs()))
+          .until(
+              () -> {
+                DrillProgress progress = session.reducer().progress();
+                if (progress != null) {
+                  runner.act(progress);
+                  responder.act(progress, session.reducer().traineeState(), runner.isBusy());
+                  if (PlayTime.nowMs(progress) > finishMs && !name.endsWith(SOLUTION)) {
+                    session.giveUp();
+                  }
+                }
+                return session.status().phase().hasEnded();
+              });
+      DrillReducer reducer = session.reducer();
+      Debrief debrief = Debrief.of(reducer, reducer.progress());
+      log.warn("Played {}, seed {}: {}", name, SEED, describe(debrief));
+      return debrief;
+    }
+  }
+
+  /**
+   * The play does all else as the solution does: it diagnoses, restores, and releases its switches
+   * at the same moment. Only the remedy differs.
+   */
+  private static Drill withPlay(Drill drill, String play) throws Exception {
+    if (play.equals(SOLUTION)) {
+      return drill;
+    }
+    List<String> switches =
+        play.equals("nothing")
+            ? List.of()
+            : List.of(play.replace("everything", EVERYTHING).split("\\+", -1));
+    ObjectNode file = JsonMappers.tree(drill.text()).asObject();
+    JsonNode solution = file.get("cure");
+    ArrayNode cure = file.putArray("cure");
+    String firstTask = solution.get(0).get("task").asString();
+    switches.forEach(
+        name ->
+            cure.addObject()
+                .put("task", firstTask)
+                .put("do", "force-switch")
+                .put("name", name)
+                .put("position", "forced-on")
+                .put("local", solution.get(0).has("local")));
+    for (int i = 1; i < solution.size(); i++) {
+      ObjectNode step = solution.get(i).asObject();
+      if (step.has("name")) {
+        switches.forEach(name -> cure.add(step.deepCopy().put("name", name)));
+      } else {
+        cure.add(step);
+      }
+    }
+    return DrillParser.parse(drill.id(), file.toString());
+  }
+
+  private static String describe(Debrief debrief) {
+    return Stream.of(
+            Stream.of(DrillFormatter.outcome(debrief.score())),
+            debrief.account().stream(),
+            debrief.score().lines().stream().map(line -> line.why()),
+            debrief.score().checklist().items().stream().map(Checklist.Item::describe),
+            debrief.reasons().evidence().stream(),
+            DrillFormatter.times(debrief.drill(), debrief.score().times()).stream())
+        .flatMap(lines -> lines)
+        .map(ENGLISH::format)
+        .collect(Collectors.joining("\n  "));
+  }
+}
