@@ -67,7 +67,7 @@ final class Moves {
 
   /** Steps that came after the hunt's release. As moves, they would change its seeds' plans. */
   static final Set<CommandKind> LEFT_OUT =
-      Set.of(CommandKind.DELETE_WAL, CommandKind.DELETE_OLD_LOAD);
+      Set.of(CommandKind.DELETE_WAL, CommandKind.DELETE_OLD_LOAD, CommandKind.ACTIVATE_POLICY);
 
   static final List<Move> ALL = all();
 

@@ -37,6 +37,7 @@ final class SampleSteps {
     return switch (field.shape()) {
       case Shape.Whole number -> Math.max(1, number.least());
       case Shape.Flag _ -> true;
+      case Shape.PolicyFile _ -> "conservative.lua";
       case Shape.ListOf _ -> List.of("n1", "rest");
       case Shape.AnyOf _ -> field.name().equals("to") ? "n3" : "n2";
       case Shape.Words<?> words ->

@@ -74,7 +74,12 @@ class DrillCommandTest extends ConsoleCommandTest {
     BuiltInDrills.NAMES.forEach(name -> assertThat(out.toString()).contains(name + " · "));
     assertThat(out.toString())
         .containsSubsequence(
-            "1. First response", "whatever-it-is", "2. Finding the cause", "now-and-then");
+            "1. First response",
+            "whatever-it-is",
+            "2. Degradation",
+            "left-on",
+            "3. Finding the cause",
+            "now-and-then");
   }
 
   @Test
