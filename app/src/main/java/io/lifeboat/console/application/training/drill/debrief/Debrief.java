@@ -177,10 +177,7 @@ public record Debrief(
       return List.of();
     }
     List<Text> sentences = new ArrayList<>();
-    for (TaskState task : progress.tasks()) {
-      int number = DrillFormatter.taskNumber(progress.drill(), task.task().id());
-      Shares.figureOf(task, number, progress).ifPresent(sentences::add);
-    }
+    progress.tasks().forEach(task -> Shares.figureOf(task, progress).ifPresent(sentences::add));
     sentences.addAll(AccountFormatter.sentences(due));
     long unserved = score.times().unservedMicros();
     if (unserved >= RecentService.OVERDUE_MICROS && !progress.drill().isAboutOverload()) {

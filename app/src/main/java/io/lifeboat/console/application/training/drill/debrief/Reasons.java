@@ -5,7 +5,6 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
-import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
@@ -76,7 +75,7 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
                     Text.of(
                         DrillMsg.DECIDED_BY_REPAIR,
                         each.quoted(),
-                        clock(each.atMicros(), progress)));
+                        progress.time().clock(each.atMicros())));
     if (lastStep.isPresent()) {
       return lastStep.get();
     }
@@ -84,7 +83,7 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
       return Text.of(
           DrillMsg.DECIDED_IN_TERMINAL,
           observed.getLast().words(),
-          clock(observed.getLast().atMicros(), progress));
+          progress.time().clock(observed.getLast().atMicros()));
     }
     return Text.of(
         OtherTeam.remainingMicros(progress).isPresent()
@@ -112,7 +111,9 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
         .map(
             each ->
                 Text.of(
-                    DrillMsg.DECIDED_BY_ACTION, each.quoted(), clock(each.atMicros(), progress)))
+                    DrillMsg.DECIDED_BY_ACTION,
+                    each.quoted(),
+                    progress.time().clock(each.atMicros())))
         .or(
             () ->
                 progress
@@ -123,7 +124,7 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
                             Text.of(
                                 DrillMsg.DECIDED_BY_WRITE,
                                 write.words(),
-                                clock(write.atMicros(), progress))))
+                                progress.time().clock(write.atMicros()))))
         .orElse(null);
   }
 
@@ -161,11 +162,10 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
           what);
     }
     return Text.of(
-        EvidenceMsg.LINE, what, clock(clue.atMicros(), progress), clue.words(), UNLIKE.text(kind));
-  }
-
-  private static String clock(long atMicros, DrillProgress progress) {
-    return ElapsedTimeFormatter.minutes(
-        progress.time().holds().elapsedMicros(progress.time().begunMicros(), atMicros));
+        EvidenceMsg.LINE,
+        what,
+        progress.time().clock(clue.atMicros()),
+        clue.words(),
+        UNLIKE.text(kind));
   }
 }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.console.application.state.alarm.Pauses;
+import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,5 +22,10 @@ public record DrillTime(
   public long runningMicros(long sinceMicros, long untilMicros) {
     return Math.max(
         0, holds.elapsedMicros(sinceMicros, untilMicros) - pauses.pausedMicrosSince(sinceMicros));
+  }
+
+  /** This moment as the drill's clock shows it. */
+  public String clock(long atMicros) {
+    return ElapsedTimeFormatter.minutes(holds.elapsedMicros(begunMicros, atMicros));
   }
 }

@@ -77,35 +77,35 @@ public final class Shares {
   }
 
   /** What customers got, as a sentence; empty if the task has no such figure, or is not over. */
-  public static Optional<Text> figureOf(TaskState task, int number, DrillProgress progress) {
+  public static Optional<Text> figureOf(TaskState task, DrillProgress progress) {
     return switch (task.task().standard()) {
-      case Standard.Answered asks -> describeChange(asks, task, number, progress.left().state());
+      case Standard.Answered asks -> describeChange(asks, task, progress);
       case Standard.KeepAnswering(Standard.Share share) ->
           Optional.of(
               Text.of(
-                  DrillMsg.FIGURE_THROUGHOUT,
-                  number,
-                  describe(share, sinceFirstFault(share, progress))));
+                  DrillMsg.FIGURE_THROUGHOUT, describe(share, sinceFirstFault(share, progress))));
       case Standard.KeepValues _ ->
-          Optional.of(Text.of(DrillMsg.FIGURE_VALUES, number, percentNeverWrong(progress)));
+          Optional.of(Text.of(DrillMsg.FIGURE_VALUES, percentNeverWrong(progress)));
       default -> Optional.empty();
     };
   }
 
   private static Optional<Text> describeChange(
-      Standard.Answered asks, TaskState task, int number, ConsoleState state) {
+      Standard.Answered asks, TaskState task, DrillProgress progress) {
     Long given = task.givenMicros();
     Long ended = task.endedMicros();
     if (given == null || ended == null) {
       return Optional.empty();
     }
+    ConsoleState state = progress.left().state();
     Standard.Share share = asks.share();
     long decided = ended + (task.isCompleted() ? asks.heldMs() * 1_000 : 0);
     return Optional.of(
         Text.of(
             DrillMsg.FIGURE_CHANGE,
-            number,
+            progress.time().clock(decided),
             describe(share, recent(state, decided, share.mostMs())),
+            progress.time().clock(given),
             list(share, share.groups(), recent(state, given, share.mostMs()))));
   }
 

@@ -126,7 +126,7 @@ class SharesTest {
             .shop(20, _ -> SERVED);
 
     assertThat(stage(run, "protect")).isEqualTo(Stage.MISSED);
-    assertThat(account(run).getFirst()).startsWith("At the end of task 1, 50 % of checkouts");
+    assertThat(account(run).getFirst()).startsWith("At 0:11, 50 % of checkouts");
   }
 
   @Test
@@ -154,7 +154,7 @@ class SharesTest {
     run.script(next).trainee(new OperatorCommand.ClientWrite("price/31", "100"));
 
     assertThat(stage(run, "limit")).isEqualTo(Stage.MISSED);
-    assertThat(account(run)).contains("In task 1, 48 % of the stored values were never wrong.");
+    assertThat(account(run)).contains("48 % of the stored values were never wrong.");
   }
 
   @Test
