@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -36,9 +37,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One wrong play of each drill on degradation; {@link EveryDrillRehearsedTest} plays the solutions.
+ * Wrong plays of each drill on degradation; {@link EveryDrillRehearsedTest} plays the solutions.
  * {@code -Ddrill.plays=left-on:nothing,the-crawler:shed-batch+stale-reads} plays others, and logs
- * their debriefs. A play is {@code solution}, {@code nothing}, {@code everything} or switches.
+ * their debriefs. A play is {@code solution}, {@code nothing}, {@code everything} or switches
+ * joined by {@code +}. Among these, {@code medium} raises the tolerance level, and {@code solution}
+ * adds the first step of the solution.
  */
 @Tag("slow")
 @Timeout(3_600)
@@ -50,8 +53,8 @@ class DegradationDrillsPlayedTest {
   private static final String EVERYTHING =
       "read-only+shed-normal+shed-batch+pause-scans+stale-reads+queue-writes";
   private static final String WRONG_PLAYS =
-      "the-campaign:shed-normal,the-crawler:shed-batch,no-majority:everything,"
-          + "stop-the-damage:everything,the-new-policy:shed-batch,left-on:stale-reads";
+      "the-campaign:shed-normal,the-crawler:shed-batch,the-campaign:medium,no-majority:everything,"
+          + "stop-the-damage:everything,the-new-policy:solution+shed-batch,left-on:stale-reads";
 
   /** The trainee finishes this long after the last step, rather than wait for the time limits. */
   private static final long PATIENCE_MS = 25_000;
@@ -120,10 +123,11 @@ class DegradationDrillsPlayedTest {
     if (play.equals(SOLUTION)) {
       return drill;
     }
+    List<String> remedies = List.of(play.replace("everything", EVERYTHING).split("\\+", -1));
     List<String> switches =
-        play.equals("nothing")
-            ? List.of()
-            : List.of(play.replace("everything", EVERYTHING).split("\\+", -1));
+        remedies.stream()
+            .filter(name -> !Set.of("nothing", "medium", SOLUTION).contains(name))
+            .toList();
     ObjectNode file = JsonMappers.tree(drill.text()).asObject();
     JsonNode solution = file.get("cure");
     ArrayNode cure = file.putArray("cure");
@@ -136,6 +140,12 @@ class DegradationDrillsPlayedTest {
                 .put("name", name)
                 .put("position", "forced-on")
                 .put("local", solution.get(0).has("local")));
+    if (remedies.contains(SOLUTION)) {
+      cure.add(solution.get(0));
+    }
+    if (remedies.contains("medium")) {
+      cure.addObject().put("task", firstTask).put("do", "set-tolerance").put("level", "medium");
+    }
     for (int i = 1; i < solution.size(); i++) {
       ObjectNode step = solution.get(i).asObject();
       if (step.has("name")) {

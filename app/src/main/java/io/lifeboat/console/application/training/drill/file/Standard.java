@@ -200,8 +200,17 @@ public sealed interface Standard {
    * Recent requests get this share.
    *
    * @param duringFault whether it is too late once the faults have ended
+   * @param switchedBy who must be in control of the switches meanwhile; null for anyone
    */
-  record Answered(Share share, boolean duringFault, long heldMs) implements Timed {}
+  record Answered(Share share, boolean duringFault, @Nullable Control switchedBy, long heldMs)
+      implements Timed {
+    public enum Control {
+      /** No policy acts. */
+      OPERATOR,
+      /** A policy acts, and no switch or level is forced. */
+      POLICY
+    }
+  }
 
   /** The requests from the first fault to the end get this share. */
   record KeepAnswering(Share share) implements Standing {}

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.training.drill.file.Drill.Limits;
+import io.lifeboat.console.application.training.drill.file.Standard.Answered.Control;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,8 @@ final class StandardReader {
   private static final Property<Shape.Whole> IN_TIME = Property.whole("mostMs", 1, 10_000, 1_000);
   private static final Property<Shape.Flag> FRESH = Property.flag("fresh", false);
   private static final Property<Shape.Flag> DURING_FAULT = Property.flag("duringFault", false);
+  private static final Property<Shape.Words<Control>> SWITCHED_BY =
+      Property.constant("switchedBy", Control.class).optional();
 
   static final Shape.Tagged SHAPE = shape();
 
@@ -108,7 +111,17 @@ final class StandardReader {
     add(kinds, "voters", COUNT, UNWANTED, HELD, WITHIN);
     add(kinds, "leader", NODES, HELD, WITHIN);
     add(kinds, "latency", LATENCY, HELD, WITHIN);
-    add(kinds, "answered", REQUESTS, PERCENT, IN_TIME, FRESH, DURING_FAULT, HELD, WITHIN);
+    add(
+        kinds,
+        "answered",
+        REQUESTS,
+        PERCENT,
+        IN_TIME,
+        FRESH,
+        DURING_FAULT,
+        SWITCHED_BY,
+        HELD,
+        WITHIN);
     add(kinds, "values-right", HELD, WITHIN);
     add(kinds, "replicas-agree", WITHIN);
     add(kinds, "nothing-broken", HELD, WITHIN);
@@ -157,7 +170,11 @@ final class StandardReader {
       case "leader" -> new Standard.Leader(readNodes(fields, NODES), heldMs);
       case "latency" -> new Standard.Latency(fields.wholeNumber(LATENCY), heldMs);
       case "answered" ->
-          new Standard.Answered(readShare(fields), fields.yesOrNo(DURING_FAULT), heldMs);
+          new Standard.Answered(
+              readShare(fields),
+              fields.yesOrNo(DURING_FAULT),
+              fields.has(SWITCHED_BY) ? fields.word(SWITCHED_BY) : null,
+              heldMs);
       case "keep-answering" -> new Standard.KeepAnswering(readShare(fields));
       case "keep-values" -> new Standard.KeepValues((int) fields.wholeNumber(PERCENT));
       case "values-right" -> new Standard.ValuesRight(heldMs);

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The conditions of tasks that a trainee can observe. The state from all facts decides a task, and
@@ -64,7 +65,8 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
       case Standard.Leader leader -> checkService().or(() -> checkLeader(leader.nodes()));
       case Standard.Latency latency -> checkLatency(latency.mostMs());
       case Standard.Answered asks ->
-          Shares.findMissing(asks.share(), recent(asks.share().mostMs()));
+          Shares.findMissing(asks.share(), recent(asks.share().mostMs()))
+              .or(() -> checkControl(asks.switchedBy()));
       case Standard.KeyHas key ->
           require(
               key.value().equals(external().keys().get(key.key())),
@@ -144,6 +146,19 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
             DrillMsg.MISSING_LATENCY,
             percent.getAsLong(),
             mostMs);
+  }
+
+  private Optional<Text> checkControl(Standard.Answered.@Nullable Control wanted) {
+    DegradationState degradation = now.degradation();
+    boolean hasPolicy = degradation.tolerance() != null && degradation.tolerance().degrades();
+    boolean isForced =
+        degradation.switches().values().stream().anyMatch(DegradationState.SwitchState::isForced)
+            || (degradation.level() != null && degradation.level().chosen() != null);
+    return switch (wanted) {
+      case null -> Optional.empty();
+      case OPERATOR -> require(!hasPolicy, DrillMsg.MISSING_OPERATOR_CONTROL);
+      case POLICY -> require(hasPolicy && !isForced, DrillMsg.MISSING_POLICY_CONTROL);
+    };
   }
 
   private Requests recent(long mostMs) {
