@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClassResumeTest {
   private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
   private static final Drill FIRST = BuiltInDrills.load("the-leader-dies");
-  private static final Drill FIFTH = BuiltInDrills.load("thunderstorm");
+  private static final Drill FIFTH = BuiltInDrills.load("work-on-the-switches");
 
   @TempDir Path parent;
 
