@@ -3,7 +3,6 @@ package io.lifeboat.console.ui.pages.degradation;
 import static io.lifeboat.cluster.model.WorkloadSettings.MAX_RATE;
 
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
-import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.RequestMix;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -129,7 +128,7 @@ final class WorkloadView extends VBox {
 
   private static Text sharesOf(RequestMix mix) {
     return mix.shop()
-        ? Text.of(ShopMsg.LOAD_SHARES, ShopRequest.SEARCH.cost())
+        ? Text.of(ShopMsg.LOAD_SHARES)
         : Text.of(
             UiMsg.WORKLOAD_MIX,
             mix.criticalPercent(),

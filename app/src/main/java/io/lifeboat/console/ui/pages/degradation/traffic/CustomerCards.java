@@ -1,11 +1,10 @@
 package io.lifeboat.console.ui.pages.degradation.traffic;
 
-import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.CustomerCard;
 import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.CustomerExperience.Standing;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
-import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.ShopMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.Boxes;
@@ -28,7 +27,7 @@ final class CustomerCards extends VBox {
   private final Label title = Labels.withId(Labels.plain("kit-title"), "customer-title");
   private final GridPane grid = Boxes.styled(new GridPane(), "customer-grid");
   private final List<RequestCard> cards =
-      Stream.of(ShopRequest.values()).map(RequestCard::new).toList();
+      Stream.of("critical", "normal", "search", "batch").map(RequestCard::new).toList();
   private int columns = cards.size();
 
   CustomerCards(I18n i18n) {
@@ -47,57 +46,42 @@ final class CustomerCards extends VBox {
     }
   }
 
-  /** Another load has no searches of a shop, and gets a card for each priority. */
   void show(ConsoleState state) {
     boolean isShop = CustomerExperience.isShop(state);
     title.setText(i18n.text(isShop ? ShopMsg.TITLE : ShopMsg.TITLE_OTHER_LOAD));
-    List<CustomerExperience> now =
-        isShop ? CustomerExperience.now(state) : CustomerExperience.byPriority(state);
-    List<CustomerExperience> before =
-        isShop
-            ? CustomerExperience.beforeLastChange(state)
-            : CustomerExperience.byPriorityBeforeLastChange(state);
-    cards.forEach(card -> card.show(isShop, now, before));
+    List<CustomerCard> contents = CustomerCard.allOf(state);
+    for (int i = 0; i < cards.size(); i++) {
+      cards.get(i).show(isShop, contents.get(i));
+    }
     setColumns(columns);
   }
 
   private final class RequestCard extends VBox {
-    private final ShopRequest request;
     private final Label name = Labels.plain("customer-name");
     private final Label value = Labels.plain("customer-value");
     private final Label earlier = Labels.plain("customer-before");
 
-    RequestCard(ShopRequest request) {
-      this.request = request;
-      Enum<?> subject = request == ShopRequest.SEARCH ? request : request.requestClass().priority();
-      value.setId(EnumNames.kebabCase(subject) + "-served");
+    RequestCard(String subject) {
+      value.setId(subject + "-served");
       earlier.setId(value.getId() + "-before");
       getStyleClass().add("customer-card");
       getChildren().addAll(name, value, earlier);
       GridPane.setHgrow(this, Priority.ALWAYS);
     }
 
-    void show(boolean isShop, List<CustomerExperience> now, List<CustomerExperience> before) {
-      Labels.setShown(this, isShop || request != ShopRequest.SEARCH);
+    void show(boolean isShop, CustomerCard card) {
+      Labels.setShown(this, isShop || !card.isOnlyInShop());
       name.setText(
           i18n.text(
-              isShop
-                  ? CustomerExperience.nameOf(request)
-                  : DegradationFormatter.of(request.requestClass().priority()).capitalised()));
-      Optional<CustomerExperience> gets = find(now);
+              isShop ? card.nameInShop() : DegradationFormatter.of(card.priority()).capitalised()));
+      Optional<CustomerExperience> gets = card.now();
       value.setText(
           i18n.text(gets.map(CustomerExperience::describe).orElse(Text.of(ShopMsg.NO_REQUESTS))));
       earlier.setText(
-          find(before).map(was -> i18n.text(ShopMsg.BEFORE, was.describe())).orElse(""));
+          card.before().map(was -> i18n.text(ShopMsg.BEFORE, was.describe())).orElse(""));
       Standing standing = gets.map(CustomerExperience::standing).orElse(Standing.WORKS);
       Labels.setTroubled(this, standing != Standing.WORKS);
       pseudoClassStateChanged(FAILS, !standing.isServed());
-    }
-
-    private Optional<CustomerExperience> find(List<CustomerExperience> all) {
-      return all.stream()
-          .filter(each -> each.request() == request && each.standing() != Standing.NO_REQUESTS)
-          .findAny();
     }
   }
 }
