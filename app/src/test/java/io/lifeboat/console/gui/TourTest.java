@@ -7,13 +7,17 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.application.command.OperatorName;
+import io.lifeboat.console.application.command.SwitchFlip;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.text.Language;
 import java.util.List;
@@ -270,7 +274,7 @@ class TourTest extends GuiTest {
 
     skipToDegradation();
     click("tour-skip-part");
-    await("the last step", () -> step().startsWith("14 of"));
+    await("the last step", () -> step().startsWith("15 of"));
 
     assertThat(cluster.asked()).isEmpty();
   }
@@ -303,6 +307,38 @@ class TourTest extends GuiTest {
             new SwitchCommand.SetTolerance(ToleranceLevel.LOW),
             new SwitchCommand.SetTolerance(ToleranceLevel.HIGH),
             new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, true));
+  }
+
+  @Test
+  void leavingReleasesTheSwitchThatTheTourAskedFor() throws Exception {
+    firstStart(1440, 900);
+    cluster.tell(new Fact.ToleranceChanged(ToleranceLevel.MEDIUM));
+    skipToDegradation();
+    cluster.tell(
+        new Fact.DegradeSwitchChanged(
+            DegradeSwitch.SHED_BATCH,
+            SwitchPosition.FORCED_ON,
+            false,
+            true,
+            false,
+            "me",
+            "",
+            null,
+            null));
+    await("the switch", () -> SwitchFlip.isOn(DegradeSwitch.SHED_BATCH, state()));
+
+    click("tour-skip");
+
+    await("a command", () -> !cluster.asked().isEmpty());
+    assertThat(cluster.asked())
+        .containsExactly(
+            new SwitchCommand.ForceSwitch(
+                DegradeSwitch.SHED_BATCH,
+                SwitchPosition.AUTO,
+                OperatorName.current(),
+                "",
+                null,
+                false));
   }
 
   @Test

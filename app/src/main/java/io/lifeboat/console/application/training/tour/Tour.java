@@ -8,13 +8,16 @@ import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.ObservedNode;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,17 +56,29 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
     }
   }
 
-  /** A tolerance level, and the switches, which every change of the level resets. */
-  public record Protection(ToleranceLevel level, Set<SwitchName> switchesOn) {
+  /** What the tour changes: the level, the switches that each level resets, and Shed batch. */
+  public record Protection(ToleranceLevel level, Set<SwitchName> switchesOn, boolean shedsBatch) {
     /** The next commands that bring it back; none when it is in force. */
     public List<Command> restoringCommands(ConsoleState state) {
       if (state.degradation().tolerance() != level) {
         return List.of(new SwitchCommand.SetTolerance(level));
       }
-      return Arrays.stream(SwitchName.values())
-          .filter(name -> switchesOn.contains(name) != state.switchesOn().contains(name))
-          .<Command>map(name -> new SwitchCommand.SetSwitch(name, switchesOn.contains(name)))
-          .toList();
+      List<Command> commands =
+          Arrays.stream(SwitchName.values())
+              .filter(name -> switchesOn.contains(name) != state.switchesOn().contains(name))
+              .<Command>map(name -> new SwitchCommand.SetSwitch(name, switchesOn.contains(name)))
+              .collect(Collectors.toCollection(ArrayList::new));
+      if (!shedsBatch && isBatchShedByHand(state)) {
+        commands.add(
+            new SwitchCommand.ForceSwitch(
+                DegradeSwitch.SHED_BATCH,
+                SwitchPosition.AUTO,
+                OperatorName.current(),
+                "",
+                null,
+                false));
+      }
+      return commands;
     }
   }
 
@@ -89,7 +104,7 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
     return new Tour(
         Step.POLICY_OFF,
         state.nowMicros(),
-        level == null ? null : new Protection(level, state.switchesOn()));
+        level == null ? null : new Protection(level, state.switchesOn(), isBatchShedByHand(state)));
   }
 
   /** The previous step, if it is a text that the user can read again. */
