@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.headline.PromisedReserve;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.HealingMsg;
@@ -70,13 +71,13 @@ final class BandClaims {
 
   private void checkQuorum() {
     claim(FrameMsg.STATE_UP, it -> isServing() && members().stream().noneMatch(this::isDamaged));
-    claim(UiMsg.QUORUM_MARGIN, it -> number(it, 0) == spare());
-    claim(UiMsg.QUORUM_MARGIN, it -> spare() == 1, 1);
-    claim(UiMsg.QUORUM_NO_MARGIN, it -> spare() == 0);
+    claim(UiMsg.QUORUM_MARGIN, it -> mayFail(number(it, 0)));
+    claim(UiMsg.QUORUM_MARGIN, it -> mayFail(1), 1);
+    claim(UiMsg.QUORUM_NO_MARGIN, it -> mayFail(0));
     claim(UiMsg.QUORUM_LOST, it -> number(it, 0) == -spare());
-    claim(HeadlineMsg.GOES_ON, it -> isServing() && number(it, 0) == spare());
-    claim(HeadlineMsg.GOES_ON, it -> isServing() && spare() == 1, 1);
-    claim(HeadlineMsg.GOES_ON_NO_MARGIN, it -> isServing() && spare() == 0);
+    claim(HeadlineMsg.GOES_ON, it -> isServing() && mayFail(number(it, 0)));
+    claim(HeadlineMsg.GOES_ON, it -> isServing() && mayFail(1), 1);
+    claim(HeadlineMsg.GOES_ON_NO_MARGIN, it -> isServing() && mayFail(0));
     claim(
         HeadlineMsg.NO_QUORUM,
         it -> spare() < 0 && number(it, 0) - number(it, 2) == spare() && number(it, 1) == voters());
@@ -196,6 +197,10 @@ final class BandClaims {
 
   private boolean isServing() {
     return spare() >= 0 && state.nodes().stream().anyMatch(node -> leads(node.node().toString()));
+  }
+
+  private boolean mayFail(long nodes) {
+    return PromisedReserve.isTrue(nodes, spare(), state);
   }
 
   /** By how many the voters that work together exceed a majority. */

@@ -52,6 +52,11 @@ public interface EngineAdapter {
     return Optional.empty();
   }
 
+  /** Whether a learner has enough of the leader's log to be promoted. */
+  default boolean hasCaughtUp(long learnerIndex, long leaderIndex) {
+    return learnerIndex >= leaderIndex;
+  }
+
   /** Empty if the engine promotes its learners by itself. */
   default Optional<TerminalStep> stepToPromote(NodeId learner, ConsoleState state) {
     return Optional.empty();

@@ -87,6 +87,12 @@ public final class EtcdAdapter implements EngineAdapter {
     };
   }
 
+  /** etcd promotes a learner that has nine tenths of the log. */
+  @Override
+  public boolean hasCaughtUp(long learnerIndex, long leaderIndex) {
+    return 10 * learnerIndex >= 9 * leaderIndex;
+  }
+
   @Override
   public Optional<TerminalStep> stepToPromote(NodeId learner, ConsoleState state) {
     return Optional.of(

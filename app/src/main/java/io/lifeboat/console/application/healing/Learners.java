@@ -9,9 +9,6 @@ import java.util.List;
 
 /** The learners that were added with an engine's own tools. They stay learners until promoted. */
 final class Learners {
-  /** etcd promotes a learner that has this share of the leader's log. */
-  private static final double READY_SHARE = 0.9;
-
   private Learners() {}
 
   static List<NodeId> awaitingPromotion(ConsoleState state) {
@@ -31,7 +28,7 @@ final class Learners {
             .max()
             .orElse(0);
     return node.status() == NodeStatus.RUNNING
-        && node.commitIndex() >= READY_SHARE * highest
+        && EngineAdapters.of(state).hasCaughtUp(node.commitIndex(), highest)
         && awaitingPromotion(state).contains(node.node());
   }
 }

@@ -104,8 +104,8 @@ public final class SentenceCheck {
     return switch (claim) {
       case NORMAL -> leads(first) && (int) part.arguments().get(1) <= truth.answering.size();
       case ELECTED, ELECTED_UNTIMED, CLIENTS_CUT, NOT_READY -> leads(first);
-      case GOES_ON -> first.equals(truth.margin());
-      case GOES_ON_NO_MARGIN -> Objects.equals(truth.margin(), 0);
+      case GOES_ON -> PromisedReserve.isTrue((int) first, truth.margin(), reducer.state());
+      case GOES_ON_NO_MARGIN -> PromisedReserve.isTrue(0, truth.margin(), reducer.state());
       case NO_QUORUM -> Objects.requireNonNullElse(truth.margin(), -1) < 0;
       case WRITES_KEPT -> !reducer.state().safety().hasViolation();
       case LOST_KILL -> wasLost(first, Fact.NodeKilled.class, atMicros);
