@@ -38,6 +38,9 @@ public final class PolicyController {
   private boolean following;
   private boolean opened;
 
+  /** The text that the editor shows although the user has not chosen it. */
+  private Draft offered = Draft.builtIn(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA);
+
   /**
    * Creates the controller before its panel is opened.
    *
@@ -59,9 +62,9 @@ public final class PolicyController {
     this.active = active;
     PolicyEvaluator evaluator = new PolicyEvaluator(engine, threads.nanoTime());
     Supplier<Optional<Draft>> activeDraft = () -> active.get().map(PolicyVersion::draft);
-    Draft first = Draft.builtIn(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA);
     editor =
-        new PolicyEditor(first, evaluator, threads, new PythonStarter(warmUp, threads.uiThread()));
+        new PolicyEditor(
+            offered, evaluator, threads, new PythonStarter(warmUp, threads.uiThread()));
     files = new PolicyFileController(editor, threads);
     dryRun = new DryRunController(editor, evaluator, threads, measurements, activeDraft);
     activation = new ActivationController(evaluator, threads, measurements, activeDraft, target);
@@ -202,7 +205,25 @@ public final class PolicyController {
       opened = true;
       autosaver.restore(files::showError, editor::checkNow);
     }
+    active
+        .get()
+        .map(PolicyVersion::draft)
+        .filter(draft -> !BuiltInPolicies.NAMES.contains(draft.name()))
+        .ifPresent(this::offer);
     dryRun.refresh();
+  }
+
+  /**
+   * The editor shows an active policy that is no example, until the user types or opens another.
+   */
+  private void offer(Draft activeDraft) {
+    if (!activeDraft.equals(offered)
+        && editor.draft().equals(offered)
+        && editor.file() == null
+        && !editor.isChanged()) {
+      offered = activeDraft;
+      editor.open(activeDraft, null);
+    }
   }
 
   private void onTextChanged() {

@@ -124,6 +124,21 @@ class PolicyControllerTest {
   }
 
   @Test
+  void editorFollowsActivePolicyUntilTheUserTypes() {
+    PolicyController controller = createController();
+    Draft lastNight = new Draft("last-night", PolicyLanguage.LUA, "-- new");
+    active = Optional.of(activeOf(lastNight));
+    controller.refresh();
+    assertThat(controller.editor().draft()).isEqualTo(lastNight);
+
+    controller.editor().onTextEdited("-- mine");
+    active = Optional.of(activeOf(lastNight.withText("-- newer")));
+    controller.refresh();
+    assertThat(controller.editor().draft().text()).isEqualTo("-- mine");
+    assertThat(controller.editor().pending()).isNull();
+  }
+
+  @Test
   void checksDraftAfterTypingPauses() {
     PolicyEditor editor = createController().editor();
     editor.onTextEdited("a");
