@@ -2,8 +2,10 @@ package io.lifeboat.console.application.training.drill.debrief;
 
 import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ClusterEvent;
@@ -41,6 +43,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +76,8 @@ public record Debrief(
     List<String> solution) {
 
   /** The maximum number of consequences shown for an action. */
+  private static final long ONE_CLICK_MICROS = 100_000;
+
   private static final int CONSEQUENCES = 8;
 
   private static final KeysByName<ClientAvailability> SERVICE_SPANS =
@@ -338,9 +344,10 @@ public record Debrief(
       ConsoleState truth, DrillProgress progress, DrillScore score) {
     List<Effect> effects = new ArrayList<>();
     for (TraineeAction action : progress.response().actions()) {
+      Set<CommandId> causes = flippedTogether(action, progress);
       List<Text> consequences =
           truth.events().stream()
-              .filter(each -> action.id().equals(each.cause()))
+              .filter(each -> causes.contains(each.cause()))
               .filter(each -> each.category() != ClusterEvent.Category.COMMAND)
               .filter(each -> each.category() != ClusterEvent.Category.FAULT)
               .map(ClusterEvent::title)
@@ -354,6 +361,19 @@ public record Debrief(
           new Effect(DrillFormatter.action(action), describeRating(action, score), consequences));
     }
     return effects;
+  }
+
+  /** One click can flip two switches, whose effects the gateway reports as one change. */
+  private static Set<CommandId> flippedTogether(TraineeAction action, DrillProgress progress) {
+    return progress.response().actions().stream()
+        .filter(
+            other ->
+                other.equals(action)
+                    || (other.command() instanceof SwitchCommand.ForceSwitch
+                        && action.command() instanceof SwitchCommand.ForceSwitch
+                        && Math.abs(other.atMicros() - action.atMicros()) < ONE_CLICK_MICROS))
+        .map(TraineeAction::id)
+        .collect(Collectors.toSet());
   }
 
   /** How the action counts, as the end of a sentence. */

@@ -1,8 +1,12 @@
 package io.lifeboat.console.application.training.drill.file;
 
 import io.lifeboat.cluster.account.Requests;
+import io.lifeboat.cluster.degradation.DegradeSwitches;
 import io.lifeboat.cluster.degradation.ShopRequest;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Text;
@@ -33,6 +37,16 @@ public enum RequestGroup {
     return OF_SHOP.contains(this)
         ? all.only(ShopRequest.valueOf(name()))
         : all.only(RequestPriority.valueOf(name()));
+  }
+
+  public boolean isRefusedBy(DegradeSwitch name) {
+    return RequestClass.values().stream()
+        .filter(
+            each ->
+                OF_SHOP.contains(this)
+                    ? each.equals(ShopRequest.valueOf(name()).requestClass())
+                    : each.priority() == RequestPriority.valueOf(name()))
+        .anyMatch(each -> DegradeSwitches.causes(name, each, Treatment.SHED));
   }
 
   public Text label() {

@@ -18,6 +18,7 @@ import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.training.drill.file.CommandNames;
 import io.lifeboat.console.application.training.drill.file.Drill;
+import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.TraineeAction.Rating;
 import java.util.List;
@@ -64,7 +65,9 @@ final class ActionRater {
     if (stopsWrites(command) && wereFailing(state)) {
       return Rating.MITIGATION;
     }
-    if (drill.isDataDestroyedBy(command) || (drill.isAboutOverload() && stopsWrites(command))) {
+    if (drill.isDataDestroyedBy(command)
+        || (drill.isAboutOverload() && stopsWrites(command))
+        || shedsWhatIsToBeSaved(command, drill)) {
       return Rating.UNNECESSARY;
     }
     if (!LoggedCommand.isMutating(command)) {
@@ -80,6 +83,18 @@ final class ActionRater {
     return isAllowed || isExpected(command, progress) || undoesOwnAction(command, progress)
         ? Rating.NEEDED
         : Rating.UNNECESSARY;
+  }
+
+  private static boolean shedsWhatIsToBeSaved(Command command, Drill drill) {
+    return command instanceof SwitchCommand.ForceSwitch force
+        && force.position() == SwitchPosition.FORCED_ON
+        && drill.tasks().stream()
+            .anyMatch(
+                task ->
+                    task.standard() instanceof Standard.Answered asks
+                        && asks.duringFault()
+                        && asks.share().groups().stream()
+                            .anyMatch(group -> group.isRefusedBy(force.name())));
   }
 
   /** Whether the step was safe shows in its effects, which {@link ChangeCheck} judges. */

@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.Degradations;
@@ -27,9 +28,12 @@ import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.play.Outstanding;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
+import io.lifeboat.console.application.training.drill.score.TraineeAction.Rating;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The goals of the drills on degradation, on facts that are made up. */
@@ -74,6 +78,30 @@ class SharesTest {
 
   private static SwitchCommand force(DegradeSwitch name, SwitchPosition position) {
     return new SwitchCommand.ForceSwitch(name, position, "Ada", "", null, true);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "the-campaign, SHED_BATCH, NEEDED",
+    "the-campaign, PAUSE_SCANS, UNNECESSARY",
+    "the-campaign, SHED_NORMAL, UNNECESSARY",
+    "the-crawler, PAUSE_SCANS, NEEDED",
+    "the-crawler, SHED_BATCH, UNNECESSARY"
+  })
+  void sheddingWhatIsToBeSavedIsUnnecessary(String drill, DegradeSwitch name, Rating expected) {
+    DrillRun run = rush(drill).trainee(force(name, SwitchPosition.FORCED_ON));
+
+    assertThat(run.course().response().actions().getFirst().worth()).isEqualTo(expected);
+  }
+
+  @Test
+  void policyDoesNotMeetTheOperatorsGoal() {
+    DrillRun run =
+        rush("the-campaign")
+            .tell(new Fact.ToleranceChanged(ToleranceLevel.MEDIUM))
+            .shop(20, allBut(ShopRequest.RECOMMENDATION, REFUSED));
+
+    assertThat(stage(run, "protect")).isEqualTo(Stage.OPEN);
   }
 
   @Test
@@ -181,13 +209,14 @@ class SharesTest {
   }
 
   @Test
-  void secondSwitchOfOneClickCostsNothing() {
+  void oneClickOnTwoSwitchesCostsAtMostOnce() {
     for (DrillRun run : List.of(DrillRun.withoutChecklist("start"), rush("the-campaign"))) {
       run.trainee(force(DegradeSwitch.SHED_BATCH, SwitchPosition.FORCED_ON))
           .trainee(force(DegradeSwitch.SHED_NORMAL, SwitchPosition.FORCED_ON));
 
-      assertThat(run.course().response().actions().getLast().worth())
-          .isEqualTo(TraineeAction.Rating.NEEDED);
+      assertThat(run.course().response().actions())
+          .extracting(TraineeAction::worth)
+          .containsOnlyOnce(TraineeAction.Rating.UNNECESSARY);
     }
   }
 
