@@ -115,7 +115,7 @@ class DegradationTest extends GuiTest {
     click("degrade-shed-batch");
 
     awaitAsked(DegradeSwitch.SHED_BATCH, SwitchPosition.FORCED_ON, true);
-    await("said", () -> textOf("degrade-shed-batch-line").contains("on this gateway only"));
+    await("said", () -> textOf("degrade-shed-batch-line").contains("only on this gateway"));
   }
 
   @Test

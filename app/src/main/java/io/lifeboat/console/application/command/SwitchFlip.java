@@ -45,9 +45,7 @@ public final class SwitchFlip {
   private static boolean isIdle(DegradeSwitch name, ConsoleState state) {
     return switch (name) {
       case STALE_READS -> refusesPagesWithoutQuorum(state);
-      case QUEUE_WRITES ->
-          CustomerExperience.isShop(state)
-              && !isHandled(ShopRequest.CHECKOUT, Treatment.QUEUED, state);
+      case QUEUE_WRITES -> CustomerExperience.queuesNoCheckouts(state);
       default -> false;
     };
   }
@@ -79,6 +77,11 @@ public final class SwitchFlip {
   public static List<ForceSwitch> commands(ForceSwitch wanted, ConsoleState state) {
     ForceSwitch own = inReach(wanted, state);
     DegradeSwitch name = wanted.name();
+    if (name == SHED_BATCH
+        && wanted.position() != FORCED_ON
+        && positionOf(SHED_NORMAL, state) == FORCED_ON) {
+      return List.of(like(own, SHED_NORMAL, AUTO, "", null, state), own);
+    }
     if (name != SHED_NORMAL && name != STALE_READS) {
       return List.of(own);
     }

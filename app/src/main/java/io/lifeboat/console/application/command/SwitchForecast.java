@@ -66,7 +66,7 @@ public final class SwitchForecast {
                       && !isForcedShed(request)));
       case SHED_NORMAL ->
           request.priority() == RequestPriority.BATCH
-              ? isAdmitted
+              ? (isAdmitted && SwitchFlip.positionOf(name, state) != SwitchPosition.FORCED_ON)
                   || state
                       .degradation()
                       .switchOf(DegradeSwitch.SHED_BATCH)

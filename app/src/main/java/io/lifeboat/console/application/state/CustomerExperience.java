@@ -4,6 +4,7 @@ import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.ShopMsg;
@@ -52,6 +53,12 @@ public record CustomerExperience(
    */
   public static List<CustomerExperience> beforeLastChange(ConsoleState state) {
     return allOf(serviceBeforeLastChange(state));
+  }
+
+  /** A policy may queue writes that a shop never sends, which is no reason to show the switch. */
+  public static boolean queuesNoCheckouts(ConsoleState state) {
+    return isShop(state)
+        && state.degradation().treatmentOf(ShopRequest.CHECKOUT.requestClass()) != Treatment.QUEUED;
   }
 
   /** Whether the load is a shop's. An overload can make it one, whatever the usual load is. */

@@ -141,6 +141,17 @@ class SwitchFlipTest {
   }
 
   @Test
+  void releasingShedBatchReleasesShedNormalFirst() {
+    click(SHED_BATCH, null);
+    click(SHED_NORMAL, null);
+
+    assertThat(click(SHED_BATCH, null))
+        .extracting(ForceSwitch::name)
+        .containsExactly(SHED_NORMAL, SHED_BATCH);
+    assertThat(positions.values()).containsOnly(AUTO);
+  }
+
+  @Test
   void otherFlipsAreOneCommand() {
     assertThat(click(STALE_READS, null))
         .containsExactly(new ForceSwitch(STALE_READS, FORCED_ON, "Ada", "", null, false));

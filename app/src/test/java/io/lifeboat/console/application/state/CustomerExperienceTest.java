@@ -101,9 +101,9 @@ class CustomerExperienceTest {
   }
 
   @Test
-  void statusBarNamesCheckoutAndWorstOthers() {
+  void statusBarNamesCheckoutAndMostImportantTrouble() {
     assertThat(headline(QUICK, QUICK, STALE, REFUSED))
-        .isEqualTo("Checkouts and product pages are served. Recommendations are not available.");
+        .isEqualTo("Checkouts and product pages are served. Searches may show old data.");
     assertThat(headline(HALF, HALF, HALF, HALF)).isEqualTo("Some requests of every kind fail.");
     assertThat(headline(QUICK, QUICK, QUICK, QUICK)).isEqualTo("Clients are served.");
   }

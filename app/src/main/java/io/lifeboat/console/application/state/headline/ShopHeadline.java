@@ -12,7 +12,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Says which of a shop's requests work. There is room for checkout, and for the worst others. */
+/**
+ * Says which of a shop's requests work. There is room for checkout, and for the next most important
+ * trouble.
+ */
 final class ShopHeadline {
   private static final KeysByName<ShopRequest> PLURALS =
       KeysByName.of(ShopRequest.class, ShopMsg.class, "plural-*");
@@ -34,8 +37,8 @@ final class ShopHeadline {
         all.stream()
             .map(CustomerExperience::standing)
             .filter(other -> other != first)
-            .max(Comparator.naturalOrder())
-            .map(worst -> Wording.joinSentences(lead, describe(worst, all)))
+            .min(Comparator.comparing(other -> other == Standing.WORKS))
+            .map(next -> Wording.joinSentences(lead, describe(next, all)))
             .orElse(lead));
   }
 

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.RequestRates;
@@ -64,6 +65,10 @@ final class TrafficHeadline {
     List<Text> switchesOn =
         Stream.of(DegradeSwitch.values())
             .filter(degradation::isOn)
+            .filter(
+                each ->
+                    each != DegradeSwitch.QUEUE_WRITES
+                        || !CustomerExperience.queuesNoCheckouts(state))
             .map(DegradationFormatter::of)
             .toList();
     Text how =

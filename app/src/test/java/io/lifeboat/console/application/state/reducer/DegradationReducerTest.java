@@ -288,7 +288,7 @@ class DegradationReducerTest {
             "all writes are refused as read-only",
             "all linearizable reads are answered from a replica",
             "all scans are answered from a replica",
-            "batch local reads are served in full");
+            "batch local reads are let through");
     facts.add(table(ServiceLevel.NORMAL));
     facts.add(table(ServiceLevel.NORMAL));
     assertThat(changes(facts)).isEmpty();

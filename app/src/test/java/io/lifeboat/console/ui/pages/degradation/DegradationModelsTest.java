@@ -153,7 +153,7 @@ class DegradationModelsTest {
         .containsExactly(
             "Reduced · 6 s · chosen level",
             "Reduced was chosen by Grace",
-            "on this gateway only, until the quorum is back");
+            "only on this gateway so far, and replicated with a quorum");
   }
 
   @Test

@@ -40,15 +40,15 @@ public final class TrafficPicture extends VBox {
     Card below = new Card(history);
     below.getStyleClass().add("traffic-history");
     setVgrow(history, Priority.ALWAYS);
-    heightProperty()
-        .subscribe(
-            height -> arrange(height.doubleValue() / note.getFont().getSize(), history, below));
+    layoutBoundsProperty().subscribe(_ -> arrange(history, below));
     getChildren().addAll(above, below);
     setMinSize(0, 0);
   }
 
   /** In a low window, the cards stand next to the chart. Above an open dock, both give way. */
-  private void arrange(double heightEms, BorderPane history, Card below) {
+  private void arrange(BorderPane history, Card below) {
+    double em = note.getFont().getSize();
+    double heightEms = getHeight() / em;
     boolean isTall = heightEms > 44;
     Labels.setShown(below, heightEms > 28);
     below.pseudoClassStateChanged(PseudoClass.getPseudoClass("tall"), isTall);
@@ -56,8 +56,8 @@ public final class TrafficPicture extends VBox {
       history.setTop(null);
       history.setLeft(isTall ? null : cards);
       history.setTop(isTall ? cards : null);
-      cards.setColumns(isTall ? 4 : 2);
     }
+    cards.setColumns(isTall && getWidth() > 52 * em ? 4 : 2);
   }
 
   /** Draws only when the gateway has reported, or a second has passed. */
