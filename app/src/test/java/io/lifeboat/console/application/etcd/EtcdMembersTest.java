@@ -137,7 +137,7 @@ class EtcdMembersTest {
           etcd,
           "cp -r $LIFEBOAT_DATA/n1 .; lifeboat member start n1 --data-dir n1",
           2,
-          "--data-dir ./n1");
+          "--data-dir \"./n1\"");
       assertFails(etcd, "lifeboat member start n1 --data-dir ./n1", 2, "is not the result of");
       List<String> outside = List.of("--data-dir", home.resolve("n1.etcd").toString());
       assertThat(
