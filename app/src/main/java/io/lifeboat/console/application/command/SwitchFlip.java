@@ -121,6 +121,10 @@ public final class SwitchFlip {
         .findAny();
   }
 
+  public static boolean shedsRecommendations(ConsoleState state) {
+    return isHandled(ShopRequest.RECOMMENDATION, Treatment.SHED, state);
+  }
+
   public static boolean lacksQuorum(ConsoleState state) {
     return !DegradationChecks.checkReplicable(false, state).isAllowed();
   }

@@ -1,12 +1,10 @@
 package io.lifeboat.console.ui.pages.degradation;
 
-import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.SwitchPosition;
-import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.command.SwitchFlip;
 import io.lifeboat.console.application.command.SwitchForecast;
@@ -56,8 +54,7 @@ final class SwitchLine {
     if (degradeSwitch == DegradeSwitch.SHED_NORMAL
         && CustomerExperience.isShop(state)
         && SwitchFlip.isOn(degradeSwitch, state)
-        && state.degradation().treatmentOf(ShopRequest.RECOMMENDATION.requestClass())
-            != Treatment.SHED) {
+        && !SwitchFlip.shedsRecommendations(state)) {
       return Text.of(ShopMsg.PRIORITIES_INVERTED);
     }
     return (CustomerExperience.isShop(state) ? SHOP_COSTS : COSTS).text(degradeSwitch);
