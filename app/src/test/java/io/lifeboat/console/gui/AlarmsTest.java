@@ -73,6 +73,8 @@ class AlarmsTest extends GuiTest {
   void bannerShortensItsTitleInTheLayoutThatNarrowsIt() throws Exception {
     loseTwo();
     await("both sentences", () -> textOf("banner-title").startsWith("Clients are served. No"));
+    // The title gets its font only with a frame.
+    awaitFrames();
 
     String title =
         onFx(
