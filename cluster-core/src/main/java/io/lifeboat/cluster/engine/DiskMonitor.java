@@ -19,6 +19,12 @@ public final class DiskMonitor {
   private static final int LAST_EIGHT = 0xff;
   private static final long RECOVERED_MICROS = 5_000_000;
 
+  /** Shorter writes queue up too, if they take this long each and leave the disk no rest. */
+  private static final long BUSY_MS = 10;
+
+  private static final long REST_MICROS = 5_000;
+  private static final long SATURATED_MICROS = 1_000_000;
+
   private final NodeId self;
   private final FactSink facts;
   private int delayMs;
@@ -31,6 +37,8 @@ public final class DiskMonitor {
   private boolean slow;
   private long lastSlowMicros;
   private long lastWriteMs;
+  private long lastEndMicros = Long.MIN_VALUE;
+  private long busySinceMicros;
 
   public DiskMonitor(NodeId self, FactSink facts) {
     this.self = self;
@@ -64,23 +72,29 @@ public final class DiskMonitor {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return () -> onWritten((facts.nowMicros() - startMicros) / 1_000);
+    return () -> onWritten(startMicros, facts.nowMicros());
   }
 
   private long remainingNanos(long startNanos) {
     return TimeUnit.MILLISECONDS.toNanos(delayMs) - (System.nanoTime() - startNanos);
   }
 
-  private synchronized void onWritten(long ms) {
+  private synchronized void onWritten(long startMicros, long endMicros) {
+    long ms = (endMicros - startMicros) / 1_000;
     inProgress--;
     lastWriteMs = ms;
     if (ms >= delayMs) {
       firstDelayed.complete(ms);
     }
     slowWriteBits = ((slowWriteBits << 1) | (ms >= SLOW_MS ? 1 : 0)) & LAST_EIGHT;
-    if (ms >= SLOW_MS) {
-      lastSlowMicros = facts.nowMicros();
-      if (!slow && Integer.bitCount(slowWriteBits) >= SLOW_WRITES) {
+    if (ms < BUSY_MS || ms >= SLOW_MS || startMicros - REST_MICROS > lastEndMicros) {
+      busySinceMicros = endMicros;
+    }
+    lastEndMicros = endMicros;
+    boolean isSaturated = endMicros - busySinceMicros >= SATURATED_MICROS;
+    if (ms >= SLOW_MS || isSaturated) {
+      lastSlowMicros = endMicros;
+      if (!slow && (isSaturated || Integer.bitCount(slowWriteBits) >= SLOW_WRITES)) {
         report(true);
       }
     }

@@ -29,6 +29,26 @@ class DiskMonitorTest {
   }
 
   @Test
+  void reportsShorterWritesThatLeaveTheDiskNoRest() {
+    for (int i = 0; i < 30; i++) {
+      write(45);
+    }
+    assertThat(sink.facts).containsExactly(new Fact.DiskLatency(N1, true, 45));
+  }
+
+  @Test
+  void ignoresShorterWritesWhileTheDiskKeepsUp() {
+    for (int i = 0; i < 100; i++) {
+      write(45);
+      sink.micros += 20_000;
+    }
+    for (int i = 0; i < 1_000; i++) {
+      write(9);
+    }
+    assertThat(sink.facts).isEmpty();
+  }
+
+  @Test
   void ignoresOccasionalSlowWrites() {
     write(5_000, 5_000, 1, 1, 1, 1, 1, 1, 1, 5_000, 99);
 

@@ -17,20 +17,7 @@ public final class AlarmNames {
     return Stream.of(AlarmKind.values())
         .filter(kind -> id.startsWith(kind.id() + "/"))
         .findFirst()
-        .map(kind -> title(kind, parseSubject(kind, id.substring(kind.id().length() + 1))));
-  }
-
-  /** A title that holds without the cluster's state, which tells a cut link from a degraded one. */
-  public static Text title(AlarmKind kind, AlarmSubject subject) {
-    if (kind != AlarmKind.LINK_DEGRADED) {
-      return kind.title(subject);
-    }
-    return switch (subject) {
-      case AlarmSubject.Link(NodeId a, NodeId b) -> Text.of(AlarmMsg.LINK_DEGRADED_OR_CUT, a, b);
-      case AlarmSubject.Cluster _ -> Text.of(AlarmMsg.ALL_LINKS_DEGRADED_OR_CUT);
-      default ->
-          Text.of(AlarmMsg.LINKS_DEGRADED_OR_CUT, subject.nodes().stream().sorted().toList());
-    };
+        .map(kind -> kind.title(parseSubject(kind, id.substring(kind.id().length() + 1))));
   }
 
   /** A name does not contain the label of a property, or the name of a disk. */

@@ -427,9 +427,9 @@ class CausesAndAlarmsTest {
         .map(id -> Messages.strict(Language.ENGLISH).format(AlarmNames.title(id).orElseThrow()))
         .containsExactly(
             "No other node may fail",
-            "The link n1–n2 is degraded or cut",
-            "Links of n1 and n2 are degraded or cut",
-            "All links are degraded or cut",
+            "Messages between n1 and n2 are late or lost",
+            "Messages from n1 and n2 to the other nodes are late or lost",
+            "Messages between all nodes are late or lost",
             "n3 is down");
   }
 }

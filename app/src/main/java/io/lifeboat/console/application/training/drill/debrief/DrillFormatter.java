@@ -3,7 +3,6 @@ package io.lifeboat.console.application.training.drill.debrief;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
-import io.lifeboat.console.application.state.alarm.AlarmNames;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.KeysByName;
@@ -221,8 +220,7 @@ public final class DrillFormatter {
   /** The acknowledged alarm, with the person who acknowledged it. */
   static Text acknowledgement(DrillReducer.Acknowledgement acknowledged) {
     AlarmKey alarm = acknowledged.alarm();
-    return LogbookEvents.withName(
-        acknowledged.name(), AlarmNames.title(alarm.kind(), alarm.subject()));
+    return LogbookEvents.withName(acknowledged.name(), alarm.kind().title(alarm.subject()));
   }
 
   /** A short name of a command with its nodes, and with the person who submitted it. */
