@@ -96,8 +96,12 @@ public record RecentService(Requests requests, Requests aged, Requests ended) {
 
   /** The answered share, rounded down; NaN without requests. */
   public double servedPercent() {
-    return Math.floor(
-        isBehind() ? ended.counts().answeredPercent() : 100.0 * counts().answered() / judged());
+    return isBehind() ? Math.floor(ended.counts().answeredPercent()) : answeredPercent();
+  }
+
+  /** The same without the late answers to older requests. */
+  public double answeredPercent() {
+    return Math.floor(100.0 * counts().answered() / judged());
   }
 
   /** Empty without answers, and in older recordings. */

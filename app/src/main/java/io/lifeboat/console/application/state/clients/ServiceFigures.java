@@ -20,15 +20,18 @@ public record ServiceFigures(double servedPercent, double p99Ms, long notServed)
     RecentService now = RecentService.of(state);
     OptionalLong p99 = now.p99Ms();
     return new ServiceFigures(
-        state.run().isStarting() || precedesOutage(now, state) ? Double.NaN : now.servedPercent(),
+        state.run().isStarting() ? Double.NaN : servedPercent(now, state),
         p99.isPresent() ? (double) p99.getAsLong() : client.p99Ms(),
         client.account().total().counts().notServed());
   }
 
-  /** In the first second of an outage, every request that has an outcome is older than it. */
-  private static boolean precedesOutage(RecentService now, ConsoleState state) {
-    return state.service().status() == ServiceStatus.DOWN
-        && now.missed() == 0
-        && now.counts().fromReplica() == 0;
+  /** In an outage, answers that come late belong to requests from before it. */
+  private static double servedPercent(RecentService now, ConsoleState state) {
+    if (state.service().status() != ServiceStatus.DOWN) {
+      return now.servedPercent();
+    }
+    // In its first second, so do all outcomes, unless only replicas answer.
+    boolean isTooEarly = now.missed() == 0 && now.counts().fromReplica() < now.counts().answered();
+    return isTooEarly ? Double.NaN : now.answeredPercent();
   }
 }

@@ -109,6 +109,24 @@ class ServiceHistoryTest {
   }
 
   @Test
+  void lateAnswersDoNotCountAsServedDuringOutage() {
+    Facts facts = Facts.healthy(3);
+    for (long second = 0; second < 5; second++) {
+      facts
+          .pause(1_000)
+          .add(
+              ClientSamples.second(
+                  second * 1_000_000 + 500_000, new RequestCounts(100, 0, 0, 0, 0, 0, 0)));
+    }
+    facts.add(ClientSamples.second(500_000, new RequestCounts(0, 100, 0, 0, 0, 0, 0), 4_100));
+    assertThat(ServiceFigures.of(facts.state()).servedPercent()).isEqualTo(100);
+
+    facts.killed(1).killed(2);
+
+    assertThat(ServiceFigures.of(facts.state()).servedPercent()).isZero();
+  }
+
+  @Test
   void alarmBeforeDrillIsNoPage() {
     Facts facts = Facts.healthy(3).killed(1).killed(2).pause(5_000).levels(3, 1, 1, 6).pause(1_000);
     facts.requested("c1", new LogbookCommand.BeginDrill("a-drill", 1, "{}"));
