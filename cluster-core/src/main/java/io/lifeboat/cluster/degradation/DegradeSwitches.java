@@ -110,9 +110,12 @@ public final class DegradeSwitches {
           // A forced switch queues only writes that are read-only.
           boolean isHeld =
               table.decision(request).equals(new Decision(Treatment.QUEUED, TreatmentCause.SWITCH));
+          // A write that is refused as read-only leaves nothing to shed.
+          boolean isRefused = table.treatment(request) == Treatment.READ_ONLY;
           boolean is =
               isEffectOf(each, table.treatment(request))
-                  || (each == DegradeSwitch.READ_ONLY && isHeld);
+                  || (each == DegradeSwitch.READ_ONLY && isHeld)
+                  || (isEffectOf(each, Treatment.SHED) && isRefused);
           some |= is;
           all &= is;
         }

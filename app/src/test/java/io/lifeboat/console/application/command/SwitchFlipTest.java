@@ -176,6 +176,15 @@ class SwitchFlipTest {
   }
 
   @ParameterizedTest
+  @MethodSource("policies")
+  void shedBatchIsOnWhileRecommendationsAreRefusedWithoutQuorum(String name) throws Exception {
+    loseQuorumUnder(name);
+
+    assertThat(SwitchFlip.isOn(SHED_BATCH, facts.state()))
+        .isEqualTo(treatmentOf(ShopRequest.RECOMMENDATION) == Treatment.SHED);
+  }
+
+  @ParameterizedTest
   @EnumSource(names = "AUTO", mode = EnumSource.Mode.EXCLUDE)
   void staleReadsLeavesShedNormalOfOperatorAlone(SwitchPosition position) throws Exception {
     positions.put(SHED_NORMAL, position);
