@@ -25,6 +25,7 @@ public final class PolicyVersions {
   private boolean loaded;
   private @Nullable Text problem;
   private @Nullable PolicyVersion chosen;
+  private @Nullable Draft active;
   private Runnable onChange = () -> {};
 
   PolicyVersions(PolicyHistoryStore store, PolicyThreads threads) {
@@ -58,6 +59,7 @@ public final class PolicyVersions {
     if (!loaded) {
       return;
     }
+    this.active = active.draft();
     PolicyHistory next = history.with(active);
     if (!next.equals(history)) {
       history = next;
@@ -86,6 +88,11 @@ public final class PolicyVersions {
   /** All versions, newest first. */
   public List<PolicyVersion> versions() {
     return history.versions();
+  }
+
+  /** An earlier activation of the same text is not the active version. */
+  public boolean isActive(PolicyVersion version) {
+    return version.draft().equals(active) && versions().indexOf(version) == 0;
   }
 
   /** Whether the file has been read. */

@@ -367,6 +367,9 @@ class PolicyControllerTest {
     assertThat(policies.versions().versions())
         .extracting(PolicyVersion::draft)
         .containsExactly(second, first);
+    assertThat(policies.versions().versions())
+        .map(policies.versions()::isActive)
+        .containsExactly(true, false);
 
     PolicyController next = createController();
     next.recordActivePolicy();

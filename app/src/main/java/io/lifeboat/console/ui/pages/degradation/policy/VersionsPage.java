@@ -9,6 +9,7 @@ import io.lifeboat.console.application.policy.PolicyHistory;
 import io.lifeboat.console.application.policy.PolicyVersion;
 import io.lifeboat.console.application.policy.PolicyVersions;
 import io.lifeboat.console.application.text.PolicyMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Converters;
@@ -162,7 +163,8 @@ final class VersionsPage extends VBox {
 
   private String describe(PolicyVersion version) {
     String at = i18n.dateTime(version.at(), FormatStyle.MEDIUM);
-    return i18n.text(
-        PolicyMsg.VERSION_LINE, version.draft().fileName(), version.shortHash(), at, version.by());
+    String name = version.draft().fileName();
+    Text line = Text.of(PolicyMsg.VERSION_LINE, name, version.shortHash(), at, version.by());
+    return i18n.text(versions.isActive(version) ? Text.of(PolicyMsg.VERSION_ACTIVE, line) : line);
   }
 }
