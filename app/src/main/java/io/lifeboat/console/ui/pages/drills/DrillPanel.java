@@ -2,7 +2,6 @@ package io.lifeboat.console.ui.pages.drills;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
@@ -242,8 +241,7 @@ public final class DrillPanel extends BorderPane {
 
   private void showChecklist(DrillStatus status) {
     Checklist list = status.checklist();
-    long met = list.items().size() - list.unmet().count();
-    checklistLine.setText(i18n.text(ChecklistMsg.HEADING_RUNNING, met, list.items().size()));
+    checklistLine.setText(i18n.text(list.summary()));
     checklistLine.suggest(
         isAtLeast(HEIGHT_FOR_CHECKLIST)
             || status.outstanding().awaitsChecklist()

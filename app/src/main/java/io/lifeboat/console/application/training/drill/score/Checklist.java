@@ -161,6 +161,16 @@ public record Checklist(List<Item> items) {
     return items.stream().allMatch(item -> item.state.allowsPass());
   }
 
+  /** The heading while the drill runs. */
+  public Text summary() {
+    if (hasFailed()) {
+      return Text.of(ChecklistMsg.HEADING_FAILED);
+    }
+    return holds()
+        ? Text.of(ChecklistMsg.HEADING_HOLDS)
+        : Text.of(ChecklistMsg.HEADING_RUNNING, items.size() - unmet().count(), items.size());
+  }
+
   /** Whether the cluster is as it should be now, even after a needless outage. */
   static boolean isRecovered(DrillProgress progress) {
     ConsoleState actual = progress.left().state();
