@@ -272,7 +272,7 @@ final class Planner {
 
   private static Text describeEffect(Remedy remedy) {
     if (remedy.command() instanceof SwitchCommand) {
-      return Text.of(PlanMsg.POLICY_DECIDES);
+      return Text.of(PlanMsg.NO_LONGER_FORCED);
     }
     return switch (remedy.cause()) {
       case STOPS_NODES -> Text.of(PlanMsg.RUNS, Wording.of(remedy.nodes()));

@@ -126,7 +126,7 @@ class RecoveryPlanTest {
             .add(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON));
     partitioned(facts, Set.of(NodeId.CLIENT), Set.of(N1));
 
-    assertThat(names(facts)).containsExactly("End partition", "Let the policy decide “read-only”");
+    assertThat(names(facts)).containsExactly("End partition", "Set “read-only” back to auto");
   }
 
   @Test
@@ -210,8 +210,7 @@ class RecoveryPlanTest {
             .levels(1, 1, 1, 6);
 
     assertThat(names(facts))
-        .containsSubsequence(
-            "Let the policy decide “read-only”", "The store has reached its quota");
+        .containsSubsequence("Set “read-only” back to auto", "The store has reached its quota");
     assertThat(benefits(facts)).noneMatch(benefit -> benefit.contains("served"));
   }
 
