@@ -57,7 +57,9 @@ public final class TrafficPicture extends VBox {
       history.setLeft(isTall ? null : cards);
       history.setTop(isTall ? cards : null);
     }
-    cards.setColumns(isTall && getWidth() > 52 * em ? 4 : 2);
+    boolean isWide = getWidth() > 52 * em;
+    below.pseudoClassStateChanged(PseudoClass.getPseudoClass("narrow"), !isWide);
+    cards.setColumns(isTall && isWide ? 4 : 2);
   }
 
   /** Draws only when the gateway has reported, or a second has passed. */
