@@ -270,11 +270,12 @@ final class DrillUiCoordinator {
     if (frame == null) {
       return;
     }
-    frame.show();
     showDetailsIfNeeded();
     if (drills.debrief() != null && !debriefed) {
       debriefed = true;
       open(DrillPane.Page.DEBRIEF);
     }
+    // What it says depends on the open page.
+    frame.show();
   }
 }
