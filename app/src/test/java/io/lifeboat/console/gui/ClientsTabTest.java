@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What clients get, in the tab Clients, on the traffic page and on the stage. */
+/** What clients get, in the tab Last minute, on the traffic page and on the stage. */
 class ClientsTabTest extends GuiTest {
   private final ScriptedCluster cluster = new ScriptedCluster(3, true);
   private final AtomicLong micros = new AtomicLong();
@@ -66,7 +66,7 @@ class ClientsTabTest extends GuiTest {
         .contains("of the requests were served", "800 not sent");
     assertThat(textOf("clients-served")).isEqualTo("25 %");
     assertThat(textOf("clients-latency")).isEqualTo("9 ms");
-    assertThat(find("clients-chart").getAccessibleText()).contains("1 Kill n3");
+    assertThat(find("clients-chart").getAccessibleText()).contains("Kill n3", "n1 led for");
     assertNothingIsCut("clients-outcomes");
     hoverAt("clients-chart", 0.95, 0.6);
     await(
@@ -101,13 +101,16 @@ class ClientsTabTest extends GuiTest {
     }
     load(6, ClientSamples.SERVED);
     await("the storm", () -> chartText().matches("(?s).*21,[56]\\d\\d retries.*"));
-    assertThat(chartText()).contains("1 Kill n3").containsPattern("\\d Start n2");
+    assertThat(chartText()).endsWith("Kill n2\nStart n2\nKill n2\nStart n2");
     assertNothingIsCut("clients-storm");
     language(Language.CHINESE);
     theme(Theme.DARK);
     assertThat(chartText()).contains("延迟处理（超过 250 毫秒）");
     assertNothingIsCut("clients-storm-zh-dark");
     click("show-degradation");
+    await(
+        "the numbered marks",
+        () -> String.valueOf(find("last-minute").getAccessibleText()).matches("(?s).*\\n1 .*"));
     assertNothingIsCut("clients-storm-traffic");
   }
 

@@ -63,7 +63,7 @@ public final class Dock {
     this.panels = panels;
     Display display = context.display();
     tabs = panels.registerDeck(WindowLayout.DOCK, new TabGroup(WindowLayout.DOCK));
-    clients = new ClientsPanel(context.i18n(), context.appearance());
+    clients = new ClientsPanel(context.i18n(), context.appearance(), display.showsDetails());
     timeline = new Lazy<>(() -> new TimelineChart(context));
     events = new EventLogView(display, context.i18n(), this::showInTimeline);
     alarmList = new Lazy<>(() -> new AlarmListView(display, alarms, context.i18n()));
@@ -123,6 +123,11 @@ public final class Dock {
     int active = context.display().latest().visibleAlarms().active().size();
     tabs.setBadge(ALARMS, active == 0 ? "" : context.i18n().number((double) active, 0));
     clients.setFastRefresh(isEventful);
+  }
+
+  /** Whether the open tab has only the two rows of the last minute. */
+  public boolean isCompact() {
+    return CLIENTS.equals(tabs.selected()) && !context.display().showsDetails().get();
   }
 
   public void openLinks(Set<Link> chosen) {

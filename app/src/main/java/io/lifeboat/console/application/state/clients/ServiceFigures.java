@@ -7,7 +7,7 @@ import io.lifeboat.console.application.state.ServiceStatus;
 import java.util.OptionalLong;
 
 /**
- * The figures of the tab Clients. NaN stands for one that is not known.
+ * The figures of the tab Last minute. NaN stands for one that is not known.
  *
  * @param servedPercent of the last seconds
  * @param p99Ms of the answers that came in the last seconds

@@ -4,30 +4,21 @@ import io.lifeboat.console.application.state.clients.ServiceHistory;
 import io.lifeboat.console.application.state.timeline.AxisScale;
 import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.ui.kit.control.Canvases;
-import io.lifeboat.console.ui.kit.control.HoverCard;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.kit.theme.Fonts;
 import io.lifeboat.console.ui.kit.theme.Palette;
 import io.lifeboat.console.ui.kit.theme.Themes;
 import javafx.geometry.VPos;
-import javafx.scene.AccessibleRole;
-import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
-import javafx.scene.input.MouseEvent;
-import javafx.scene.layout.Region;
 import javafx.scene.text.Font;
 import javafx.scene.text.TextAlignment;
 import org.jspecify.annotations.Nullable;
 
 /** What clients got, in the last minutes or in a finished run. */
-public final class ClientsChart extends Region {
+public final class ClientsChart extends ChartCanvas {
   private static final int MAX_TICKS = 6;
 
-  private final I18n i18n;
-  private final Appearance appearance;
-  private final Canvas canvas = new Canvas();
-  private final HoverCard card = new HoverCard();
   private @Nullable Content content;
   private @Nullable ServicePlot plot;
 
@@ -39,17 +30,7 @@ public final class ClientsChart extends Region {
   private record Content(ServiceHistory history, double scale, @Nullable String run) {}
 
   public ClientsChart(String id, I18n i18n, Appearance appearance) {
-    this.i18n = i18n;
-    this.appearance = appearance;
-    setId(id);
-    setAccessibleRole(AccessibleRole.IMAGE_VIEW);
-    getChildren().add(canvas);
-    canvas.setOnMouseMoved(this::explain);
-    canvas.setOnMouseExited(e -> card.hide());
-    sceneProperty().addListener((o, was, is) -> card.hide());
-    i18n.languageProperty().addListener((o, was, is) -> paint());
-    appearance.themeProperty().addListener((o, was, is) -> paint());
-    appearance.textScaleProperty().addListener((o, was, is) -> paint());
+    super(id, i18n, appearance);
   }
 
   /** Shows a time that ends now. */
@@ -66,45 +47,17 @@ public final class ClientsChart extends Region {
   private void show(Content next) {
     if (!next.equals(content)) {
       content = next;
-      paint();
+      repaint();
     }
   }
 
-  /** The canvas follows the chart's size, so it must not decide it. */
   @Override
-  protected double computePrefWidth(double height) {
-    return 0;
-  }
-
-  @Override
-  protected double computePrefHeight(double width) {
-    return 0;
+  String describeAt(double x, double y) {
+    return plot == null ? "" : plot.describeAt(x, y);
   }
 
   @Override
-  protected void layoutChildren() {
-    canvas.relocate(snappedLeftInset(), snappedTopInset());
-    if (Canvases.resize(
-        canvas,
-        Math.max(0, getWidth() - snappedLeftInset() - snappedRightInset()),
-        Math.max(0, getHeight() - snappedTopInset() - snappedBottomInset()))) {
-      paint();
-    }
-  }
-
-  private void explain(MouseEvent e) {
-    String text = plot == null ? "" : plot.describeAt(e.getX(), e.getY());
-    setAccessibleHelp(text);
-    if (text.isEmpty()) {
-      card.hide();
-    } else {
-      card.show(this, e.getScreenX() + 14, e.getScreenY() + 16, text);
-    }
-  }
-
-  private void paint() {
-    GraphicsContext g = canvas.getGraphicsContext2D();
-    g.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
+  void paint(GraphicsContext g, double width, double height) {
     plot = null;
     Content shown = content;
     if (shown == null) {
@@ -114,8 +67,7 @@ public final class ClientsChart extends Region {
     Font font = Fonts.of(em);
     double row = ServicePlot.rowHeight(font);
     double left = Math.rint(5 * em);
-    double right = Math.max(left + 1, Math.floor(canvas.getWidth()));
-    double height = Math.floor(canvas.getHeight());
+    double right = Math.max(left + 1, width);
     ServiceHistory history = shown.history;
     long span = history.toMicros() - history.fromMicros();
     Palette palette = appearance.theme().palette();

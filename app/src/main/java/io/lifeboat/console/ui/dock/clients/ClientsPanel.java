@@ -1,18 +1,20 @@
 package io.lifeboat.console.ui.dock.clients;
 
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.clients.LastMinute;
 import io.lifeboat.console.application.state.clients.ServiceFigures;
-import io.lifeboat.console.application.state.clients.ServiceHistory;
 import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Figure;
+import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
 import io.lifeboat.console.ui.kit.theme.Themes;
 import java.util.stream.Collectors;
+import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
@@ -21,9 +23,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** The tab Clients: three figures next to the chart of the last five minutes. */
+/** The tab Last minute. The details add three figures. */
 public final class ClientsPanel extends HBox {
-  private static final long SPAN_MICROS = 300_000_000;
   private static final long EVENTFUL_NANOS = 250_000_000;
   private static final long CALM_NANOS = 950_000_000;
 
@@ -37,15 +38,15 @@ public final class ClientsPanel extends HBox {
   private final Figure latency = new Figure("clients-latency");
   private final Figure missed = new Figure("clients-missed");
   private final Tooltip totals = Tooltips.wrapping();
-  private final ClientsChart chart;
+  private final LastMinuteChart chart;
   private @Nullable ConsoleState shown;
   private long shownNanos;
   private boolean eventful;
 
-  public ClientsPanel(I18n i18n, Appearance appearance) {
+  public ClientsPanel(I18n i18n, Appearance appearance, ObservableValue<Boolean> showsDetails) {
     this.i18n = i18n;
     setId("clients");
-    chart = new ClientsChart("clients-chart", i18n, appearance);
+    chart = new LastMinuteChart(i18n, appearance);
     VBox figures = Boxes.column("clients-figures", served, latency, missed);
     Tooltip.install(missed, totals);
     missed.accessibleHelpProperty().bind(totals.textProperty());
@@ -53,6 +54,7 @@ public final class ClientsPanel extends HBox {
     ScrollPane scroll = LiveScrollPane.vertical(figures);
     scroll.setFitToHeight(true);
     scroll.setMinSize(USE_PREF_SIZE, 0);
+    showsDetails.subscribe(on -> Labels.setShown(scroll, on));
     getChildren().addAll(scroll, chart);
     setMinSize(0, 0);
     Runnable fit =
@@ -77,7 +79,7 @@ public final class ClientsPanel extends HBox {
       shown = state;
       shownNanos = nowNanos;
       showFigures();
-      chart.showRecent(ServiceHistory.recent(state, SPAN_MICROS));
+      chart.show(LastMinute.of(state));
     }
   }
 

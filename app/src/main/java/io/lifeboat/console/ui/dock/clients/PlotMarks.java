@@ -220,7 +220,7 @@ final class PlotMarks {
     }
   }
 
-  private static Color colour(ServiceMark mark, Palette palette) {
+  static Color colour(ServiceMark mark, Palette palette) {
     return switch (mark.kind()) {
       case COMMAND, RESET -> palette.notice();
       case ALARM -> palette.riskText();

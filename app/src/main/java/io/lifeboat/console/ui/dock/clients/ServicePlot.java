@@ -11,6 +11,7 @@ import io.lifeboat.console.ui.kit.theme.Palette;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongToDoubleFunction;
+import java.util.function.ToDoubleFunction;
 import javafx.geometry.VPos;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.paint.Paint;
@@ -78,7 +79,7 @@ public final class ServicePlot {
     return Math.rint(1.35 * font.getSize());
   }
 
-  private double x(long micros) {
+  double x(long micros) {
     return Math.rint(
         axis.applyAsDouble(Math.max(history.fromMicros(), Math.min(micros, history.toMicros()))));
   }
@@ -107,15 +108,27 @@ public final class ServicePlot {
       g.fillText(i18n.text(ClientsMsg.EMPTY), (left() + right()) / 2, (upper + lower) / 2);
     } else {
       drawScale(g, upper, lower);
-      drawBars(g, (int) (lower - upper), lower);
+      drawBars(g, (int) (lower - upper), lower, _ -> scale);
     }
+    drawStalls(g, lower);
+    marks.drawNumbers(g, palette, upper, lower);
+    g.restore();
+  }
+
+  /** Draws every second at the full height, divided by the outcomes of its requests. */
+  void drawShares(GraphicsContext g, double top, double bottom) {
+    if (!history.bars().isEmpty()) {
+      drawBars(g, (int) (bottom - top), bottom, ServiceBar::load);
+    }
+    drawStalls(g, bottom);
+  }
+
+  private void drawStalls(GraphicsContext g, double bottom) {
     g.setFill(palette.text());
     for (ServiceHistory.Stall stall : history.stalls()) {
       double from = x(stall.fromMicros());
-      g.fillRect(from, lower + 2, Math.max(2, x(stall.toMicros()) - from), STALL_HEIGHT);
+      g.fillRect(from, bottom + 2, Math.max(2, x(stall.toMicros()) - from), STALL_HEIGHT);
     }
-    marks.drawNumbers(g, palette, upper, lower);
-    g.restore();
   }
 
   private void drawScale(GraphicsContext g, double top, double bottom) {
@@ -127,7 +140,8 @@ public final class ServicePlot {
     g.fillText("0", left() - 6, bottom);
   }
 
-  private void drawBars(GraphicsContext g, int height, double bottom) {
+  private void drawBars(
+      GraphicsContext g, int height, double bottom, ToDoubleFunction<ServiceBar> scaleOf) {
     ServiceBar first = history.bars().getFirst();
     double span = (history.toMicros() - history.fromMicros()) / 1e6;
     double gap = (right() - left()) * first.seconds() / span >= GAP_FROM_WIDTH ? 1 : 0;
@@ -136,7 +150,7 @@ public final class ServicePlot {
       if (axis.applyAsDouble(bar.toMicros()) > axis.applyAsDouble(bar.fromMicros())) {
         double from = x(bar.fromMicros());
         double width = Math.max(1, x(bar.toMicros()) - from - gap);
-        for (ServiceBar.Part part : bar.stack(scale, height)) {
+        for (ServiceBar.Part part : bar.stack(scaleOf.applyAsDouble(bar), height)) {
           fill(g, part.layer(), from, bottom - part.top(), width, part.height());
         }
       }
