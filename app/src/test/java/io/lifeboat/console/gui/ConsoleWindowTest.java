@@ -497,8 +497,8 @@ class ConsoleWindowTest extends GuiTest {
     cluster.submit(new KillNode(N2, 0));
     await("the killed node", () -> describe("n2").contains("Killed"));
     press(KeyCode.DIGIT2);
-    assertThat(onFx(() -> at("face-belief-1", 0, 1).getY() < at("action-kill", 0, 0).getY()))
-        .as("facts first")
+    assertThat(onFx(() -> at("action-kill", 0, 1).getY() < at("face-belief-1", 0, 0).getY()))
+        .as("actions first")
         .isTrue();
 
     click("more-actions");

@@ -50,8 +50,6 @@ class FaultStripTest extends GuiTest {
     click("quick-slow-link");
     await("the slow link", () -> !state().links().link(N1, N5).isHealthy());
     click("quick-damage-data");
-    await("the replicas", () -> isThere("replicas"));
-    click("show-cluster");
     await("another node", () -> isThere("chip-damage-n4") && describe("n4").contains("damaged"));
     click("quick-overload");
     await("the overload", () -> cluster.asked().contains(new Overload(2, 0)));

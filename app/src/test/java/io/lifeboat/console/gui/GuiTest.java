@@ -16,6 +16,7 @@ import io.lifeboat.console.ui.kit.theme.Fonts;
 import io.lifeboat.console.ui.kit.theme.Themes;
 import io.lifeboat.console.ui.shell.WindowRole;
 import io.lifeboat.console.ui.shell.WindowSetup;
+import io.lifeboat.console.ui.side.SideTabs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ abstract class GuiTest {
   /** Whether the console has never been opened before. */
   boolean firstStart;
 
-  /** Whether the user has neither turned on Details nor opened any of the further pages. */
+  /** Whether the user has turned on no Details, and opened neither the side nor further pages. */
   boolean isNewcomer;
 
   /** Records the run; a test that wants a recording says so before it opens the window. */
@@ -134,6 +135,9 @@ abstract class GuiTest {
                   preferences);
           stage = new Stage();
           root.open(stage, preferences, () -> said.add("quit"));
+          if (!isNewcomer && !firstStart && !isInDrill()) {
+            root.window().open(SideTabs.NODE);
+          }
           stage.setX(0);
           stage.setY(0);
           stage.setWidth(width);
@@ -141,6 +145,10 @@ abstract class GuiTest {
           return null;
         });
     robot.interact(() -> {});
+  }
+
+  private boolean isInDrill() {
+    return setup.role().isTrainee() || setup.role() instanceof WindowRole.Instructor;
   }
 
   /** Opens a part of the window alone, as in a window of its own. */

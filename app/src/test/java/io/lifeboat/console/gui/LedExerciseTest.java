@@ -247,7 +247,7 @@ class LedExerciseTest extends GuiTest {
     assertThat(trainee()).isNotNull();
     press("instructor-leave-confirm");
     until("a cluster of one's own", () -> isThere("overview") && !isThere("instructor-mark"));
-    until("it has faults again", () -> isThere("show-faults"));
+    until("it has faults again", () -> isThere("quick-custom"));
     assertThat(trainee()).isNull();
 
     // The user's own cluster throughout, the exercise, and the exercise from the copy.

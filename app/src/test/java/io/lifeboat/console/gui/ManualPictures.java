@@ -41,12 +41,13 @@ class ManualPictures extends GuiTest {
   private static final Path IMAGES = Path.of("..", "docs", "images");
   private static final ClusterConfig FIVE =
       ClusterConfig.defaults(7)
+          .withWorkload(WorkloadSettings.SHOP)
           .withTolerance(ToleranceLevel.MEDIUM)
           .withPolicy(BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA));
 
   /** The pictures that the Chinese pages show, besides the animation. */
   private static final Set<String> TRANSLATED =
-      Set.of("detection", "faults", "window", "degradation", "drill");
+      Set.of("damage", "faults", "window", "degradation", "drill");
 
   private static final Duration FRAME = Duration.ofMillis(100);
   private static final long LARGEST_ANIMATION_BYTES = 2_000_000;
@@ -125,15 +126,15 @@ class ManualPictures extends GuiTest {
     film(4);
     click("heal-all");
     film(4);
-    click("show-cluster");
     hover("quick-kill-leader");
     film(1);
     clickHere();
     film(3);
     heal();
     click("quick-overload");
-    click("show-degradation");
-    film(5);
+    film(3);
+    click("open-traffic");
+    film(3);
     Path file = file("three-mechanisms", ".gif");
     animation.write(file);
     assertThat(Files.size(file)).isLessThan(LARGEST_ANIMATION_BYTES);
@@ -144,11 +145,9 @@ class ManualPictures extends GuiTest {
   void capturesFaultViews(Language language) throws Exception {
     this.language = language;
     openConsole(FIVE);
-    click("show-faults");
     hover("quick-split-network");
     take("faults");
     clickHere();
-    click("show-node");
     letRun(6);
     take("window");
     click("show-data");
@@ -160,7 +159,7 @@ class ManualPictures extends GuiTest {
     letRun(4);
     click("what-to-do");
     take("alarms");
-    click("show-node");
+    click("close-side");
     heal();
     click("show-degradation");
     click("tolerance-low");
@@ -174,10 +173,9 @@ class ManualPictures extends GuiTest {
     heal();
     click("show-cluster");
     click("quick-damage-data");
-    click("show-data");
-    click("show-replicas");
-    await("the vote", () -> textOf("step-outvoted").endsWith(words(" to 1", "比 1")));
-    take("detection");
+    await("the damage", () -> isThere("open-replicas"));
+    letRun(2);
+    take("damage");
     heal();
     openByPalette(words("Recordings", "录像"));
     await("the folder", () -> isThere("recordings-note"));
@@ -202,7 +200,7 @@ class ManualPictures extends GuiTest {
   @EnumSource
   void capturesShedBatch(Language language) throws Exception {
     this.language = language;
-    openConsole(FIVE.withWorkload(WorkloadSettings.SHOP));
+    openConsole(FIVE);
     size(1440, 900);
     click("show-degradation");
     click("tolerance-low");

@@ -43,7 +43,9 @@ class NewcomerWindowTest extends GuiTest {
 
   @Test
   void detailsSwitchShowsWhatExpertsRead() throws Exception {
-    List<String> details = List.of("show-safety", "show-links", "face-suspicion", "face-commit");
+    List<String> details =
+        List.of("show-safety", "show-links", "face-suspicion", "face-commit", "log-ends");
+    click("node-n2");
     await("the node's checksum", () -> isThere("face-digest"));
     assertThat(details).noneMatch(this::isThere);
     assertThat(textOf("run-facts")).doesNotContain("ms");

@@ -98,7 +98,7 @@ class ReturnFromDrillTest extends GuiTest {
   }
 
   private void awaitOwnCluster() {
-    await("the user's cluster", () -> isThere("show-faults") && isThere("node-n5") && hasLeader());
+    await("the user's cluster", () -> isThere("quick-custom") && isThere("node-n5") && hasLeader());
   }
 
   @Test

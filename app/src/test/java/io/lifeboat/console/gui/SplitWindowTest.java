@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
-import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import org.junit.jupiter.api.Test;
@@ -148,31 +146,6 @@ class SplitWindowTest extends GuiTest {
   private void assertNothingIsCovered(String picture) throws Exception {
     awaitFrames();
     shot(picture);
-    assertThat(onFx(this::covered)).as(picture).isEmpty();
-  }
-
-  private List<String> covered() {
-    List<Node> labels =
-        shown(".card-note", ".vote-tally", ".side-name", ".side-name-risk", ".client-gauge");
-    List<Node> parts = new ArrayList<>(shown(".role-mark", ".client-mark"));
-    List<String> covered = new ArrayList<>();
-    for (Node label : labels) {
-      parts.stream()
-          .filter(part -> boundsOf(label).intersects(boundsOf(part)))
-          .forEach(part -> covered.add(label + " covers " + part));
-      parts.add(label);
-    }
-    return covered;
-  }
-
-  private List<Node> shown(String... selectors) {
-    return Stream.of(selectors)
-        .flatMap(selector -> find("overview").lookupAll(selector).stream())
-        .filter(GuiTest::isShown)
-        .toList();
-  }
-
-  private static Bounds boundsOf(Node node) {
-    return node.localToScene(node.getLayoutBounds());
+    assertThat(onFx(() -> RingLabels.overlapsIn(find("overview")))).as(picture).isEmpty();
   }
 }

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TourTest extends GuiTest {
   private static final NodeId N1 = NodeId.of(1);
 
-  private static final List<String> RING = List.of("overview", "fault-strip", "replay-slowly");
-  private static final List<String> REPLICAS = List.of("replica-view", "break-it");
+  private static final List<String> RING =
+      List.of("overview", "fault-strip", "replay-slowly", "clients");
   private static final List<String> TRAFFIC =
       List.of("flow", "customer-cards", "last-minute", "tolerance-title", "tolerance-choice");
 
@@ -135,9 +135,9 @@ class TourTest extends GuiTest {
         .as("Back does not take the place of Next")
         .isEqualTo(nextX);
     click("quick-damage-data");
-    reach(3, "has found the damage", REPLICAS);
+    reach(3, "has found the damage", RING);
     clickRepair();
-    reach(4, "the right data again", REPLICAS);
+    reach(4, "the right data again", RING);
     click("tour-next");
     takeFailoverAndDegradation();
   }
@@ -176,7 +176,8 @@ class TourTest extends GuiTest {
 
   private void clickRepair() {
     click(
-        "mend-" + Objects.requireNonNull(state().detection().replicas().damage()).damage().node());
+        "ring-repair-"
+            + Objects.requireNonNull(state().detection().replicas().damage()).damage().node());
   }
 
   /** Follows docs/start.md right after the tour, and lets each fault raise its alarms. */
@@ -192,8 +193,7 @@ class TourTest extends GuiTest {
     click("quick-damage-data");
     awaitAlarm("replica-differs");
     clickRepair();
-    await("the repair", () -> textOf("step-repaired").startsWith("after"));
-    click("show-cluster");
+    await("the repair", () -> state().detection().replicas().damage().repairedMicros() != null);
     click("quick-kill-leader");
     awaitAlarm("node-down");
     heal();

@@ -148,13 +148,22 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
     if (digits == null || standing == Standing.FILE_DAMAGED) {
       return verdict();
     }
+    return Text.of(ReplicasMsg.PLAIN, (standing == Standing.AGREES ? "= " : "") + signedDigits());
+  }
+
+  /** "3fa9", or with a sign if it does not agree; empty without digits. */
+  public String signedDigits() {
     String sign =
         switch (standing) {
-          case AGREES -> "= ";
           case DIFFERS -> "≠ ";
           case DISPUTED -> "? ";
           default -> "";
         };
-    return Text.of(ReplicasMsg.PLAIN, sign + digits);
+    return digits == null ? "" : sign + digits;
+  }
+
+  /** Whether the digits are not those of the majority. */
+  public boolean differs() {
+    return standing == Standing.DIFFERS || standing == Standing.DISPUTED;
   }
 }

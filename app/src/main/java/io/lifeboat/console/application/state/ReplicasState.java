@@ -6,8 +6,12 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.KeySample;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.quorum.InjectedDamage;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +58,29 @@ public record ReplicasState(
                   null));
       default -> damage == null ? this : with(damage.next(fact, atMicros));
     };
+  }
+
+  /**
+   * A value of a replica that a majority contradicts.
+   *
+   * @param right what the majority holds for the same write
+   */
+  public record WrongValue(String key, String value, String right) {}
+
+  /** The first among the sampled keys. Long values may differ only beyond the sampled part. */
+  public Optional<WrongValue> findWrongValue(NodeId node, int quorum) {
+    for (KeySample key : values == null ? List.<KeySample>of() : values.keys()) {
+      KeySample.Held own = key.heldBy(node).orElse(null);
+      for (KeySample.Held other : key.values()) {
+        if (own != null
+            && other.nodes().size() >= quorum
+            && other.version() == own.version()
+            && !other.value().equals(own.value())) {
+          return Optional.of(new WrongValue(key.key(), own.value(), other.value()));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private static boolean isRequest(Command command) {

@@ -267,7 +267,7 @@ final class CommandDispatcher {
     } else if (!parts.panels.dock().closeDetail()) {
       if (parts.overlays.message().isVisible()) {
         parts.overlays.message().clear();
-      } else if (!Confirmation.hasFocusIn(root.getScene())) {
+      } else if (!Confirmation.hasFocusIn(root.getScene()) && !parts.panels.closeSide()) {
         leaveRecording();
       }
     }

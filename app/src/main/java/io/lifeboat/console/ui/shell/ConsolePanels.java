@@ -6,6 +6,7 @@ import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.ui.dock.Dock;
 import io.lifeboat.console.ui.kit.context.ViewContext;
+import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Deck;
 import io.lifeboat.console.ui.kit.panel.Page;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
@@ -37,6 +38,8 @@ final class ConsolePanels {
   private final SideTabs side;
   private final Dock dock;
   private final RingView ring;
+  private final ClusterPage cluster;
+  private final boolean isSideOptional;
   private final List<Page> pages;
   private final WorkspaceLayout workspace;
   private final @Nullable DrillUiCoordinator drills;
@@ -62,7 +65,7 @@ final class ConsolePanels {
     centre = registry.registerDeck(WindowLayout.PAGES, new Deck());
     centre.setId("page");
     ring = new RingView(context);
-    ClusterPage cluster =
+    cluster =
         new ClusterPage(
             context,
             ring,
@@ -94,6 +97,35 @@ final class ConsolePanels {
             dock.tabs(),
             pages.stream().filter(Page::hasSideAndDock).map(Page::id).collect(Collectors.toSet()),
             context.appearance().textScaleProperty());
+    // A drill has its tasks there.
+    isSideOptional = !role.isTrainee() && !(role instanceof WindowRole.Instructor);
+    if (isSideOptional) {
+      workspace.hideSide();
+      side.tabs().addTool(Buttons.close("close-side", context.i18n(), this::closeSide));
+    }
+    context.display().addPickListener(_ -> showPickedNode());
+  }
+
+  private void showPickedNode() {
+    boolean isOnRing = registry.isOnScreen(ClusterPage.ID);
+    if ((isOnRing || side.isOpen()) && !context.display().presentingProperty().get()) {
+      side.showPickedNode();
+    }
+  }
+
+  /** Gives the page the room of the side; false if there is nothing to close. */
+  boolean closeSide() {
+    boolean closes = isSideOptional && side.isOpen();
+    if (closes) {
+      workspace.hideSide();
+      (registry.isOnScreen(ClusterPage.ID) ? ring : centre).requestFocus();
+    }
+    return closes;
+  }
+
+  /** Leaves this much room for a card next to the ring, unless the card can lie on the side. */
+  void keepFreeNextToRing(double width) {
+    cluster.keepFree(side.isOpen() ? 0 : width);
   }
 
   private void register(Page page) {
@@ -192,7 +224,9 @@ final class ConsolePanels {
       centre.setBadge(page.id(), count == 0 ? "" : context.i18n().number((double) count, 0));
     }
     side.show(shown);
+    ring.setShowsSelection(side.showsNode());
     dock.update(isEventful);
+    workspace.setDockCompact(dock.isCompact());
     registry.show(shown, nowNanos, skipsCostly ? COSTLY : Set.of());
   }
 }

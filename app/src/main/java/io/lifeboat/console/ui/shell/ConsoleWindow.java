@@ -35,7 +35,6 @@ import io.lifeboat.console.ui.kit.theme.StyleSheetReloader;
 import io.lifeboat.console.ui.kit.theme.Themes;
 import io.lifeboat.console.ui.pages.classroom.ClassBanner;
 import io.lifeboat.console.ui.pages.cluster.ClusterPage;
-import io.lifeboat.console.ui.pages.data.DataTab;
 import io.lifeboat.console.ui.pages.degradation.DegradationTab;
 import io.lifeboat.console.ui.pages.hosts.ProcessesOffer;
 import io.lifeboat.console.ui.shell.frame.FooterView;
@@ -469,6 +468,7 @@ public final class ConsoleWindow implements Navigator {
         display.selected(),
         panels.dock().events().openEventSequence(),
         chosen,
+        panels.workspace().hasSide(ClusterPage.ID),
         display.faultDurationMsProperty().get(),
         display.absoluteTimeProperty().get());
   }
@@ -478,6 +478,9 @@ public final class ConsoleWindow implements Navigator {
     display.selectedProperty().set(selection.node());
     display.faultDurationMsProperty().set(selection.faultDurationMs());
     display.absoluteTimeProperty().set(selection.absoluteTime());
+    if (selection.isSideOpen()) {
+      panels.workspace().addSide(ClusterPage.ID);
+    }
     panels.registry().restoreSelection(selection.panels());
     Long event = selection.event();
     if (event != null) {
@@ -552,6 +555,7 @@ public final class ConsoleWindow implements Navigator {
     commands.onDrawn();
     footer.show(display.latest());
     overlays.tour().show(display.latest());
+    panels.keepFreeNextToRing(overlays.tour().widthNeeded());
     display.lockReasonProperty().set(healing.isHealing() ? null : display.latest().lockReason());
     overlays.palette().showLock(display.latest().areFaultsLocked());
     rail.show(panels.pagesInUse(display.latest()));
@@ -601,12 +605,11 @@ public final class ConsoleWindow implements Navigator {
   /** Opens the panel that a tour step describes. */
   private void openForTour(Tour current) {
     switch (current.step()) {
-      case DAMAGE, KILL, ELECTED, REPLAY, VOTES, OVERLOAD -> open(ClusterPage.ID);
+      case DAMAGE, REPAIR, KILL, ELECTED, REPLAY, VOTES, OVERLOAD -> open(ClusterPage.ID);
       case RESTART -> {
         presentation.returnToLive();
         open(ClusterPage.ID);
       }
-      case REPAIR -> open(DataTab.REPLICAS.id());
       case POLICY_OFF, QUEUED, SWITCHED, SHED -> open(DegradationTab.TRAFFIC.id());
       case WELCOME, REPAIRED, DONE -> {}
     }

@@ -15,6 +15,7 @@ public record WindowSelection(
     @Nullable NodeId node,
     @Nullable Long event,
     Map<String, String> panels,
+    boolean isSideOpen,
     long faultDurationMs,
     boolean absoluteTime) {
   public WindowSelection {

@@ -12,6 +12,7 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.control.TabGroup;
+import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.PictureMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
@@ -26,6 +27,7 @@ import io.lifeboat.console.ui.side.faults.DurationChooser;
 import io.lifeboat.console.ui.side.faults.FaultForm;
 import io.lifeboat.console.ui.side.faults.FaultsPanel;
 import io.lifeboat.console.ui.side.node.NodePanel;
+import java.util.Set;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -34,7 +36,10 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** The side of the window: tabs for what to do, the selected node and faults, above the logs. */
+/**
+ * The side of the window: tabs for what to do, the selected node and faults. The details add the
+ * logs.
+ */
 public final class SideTabs {
   /**
    * Below this height, in font sizes, a drill, the plan or the form of faults needs the room of the
@@ -50,6 +55,7 @@ public final class SideTabs {
   private final Panels panels;
   private final I18n i18n;
   private final Navigator navigator;
+  private final Display display;
   private final TabGroup tabs;
   private final NodePanel nodePanel;
   private final Lazy<FaultsPanel> faults;
@@ -69,6 +75,7 @@ public final class SideTabs {
     this.panels = panels;
     i18n = context.i18n();
     navigator = context.navigator();
+    display = context.display();
     nodePanel =
         new NodePanel(
             context,
@@ -93,7 +100,6 @@ public final class SideTabs {
       panels.add(tabs, Panel.of(FAULTS, UiMsg.PANEL_FAULTS, faults, FaultsPanel::show));
     }
     tabs.select(NODE);
-    context.display().addPickListener(_ -> showPickedNode());
     tabs.setMinSize(0, 0);
     tabs.setPrefHeight(0);
     VBox.setVgrow(tabs, Priority.ALWAYS);
@@ -104,11 +110,21 @@ public final class SideTabs {
     pane.setMinSize(330, 0);
   }
 
-  /** A drill's tab stays open, because a click on a node fills in its diagnosis. */
-  private void showPickedNode() {
-    if (isOnScreen(FAULTS) || isOnScreen(PLAN)) {
-      panels.select(NODE);
-    }
+  /**
+   * Opens the node's tab. A drill's stays open, because a click on a node fills in its diagnosis.
+   */
+  public void showPickedNode() {
+    boolean isOfDrill = !Set.of(PLAN, NODE, FAULTS).contains(tabs.selected());
+    panels.select(isOfDrill ? tabs.selected() : NODE);
+  }
+
+  public boolean isOpen() {
+    return pane.getScene() != null;
+  }
+
+  /** Whether an open tab concerns the selected node. */
+  public boolean showsNode() {
+    return isOnScreen(NODE) || isOnScreen(DRILL);
   }
 
   private boolean isOnScreen(String tab) {
@@ -149,10 +165,13 @@ public final class SideTabs {
   }
 
   public void show(ConsoleState shown) {
-    if (pane.getScene() != null) {
-      boolean isLow = pane.getHeight() < HEIGHT_FOR_LOGS * openLog.getFont().getSize();
-      Labels.setShown(
-          logs, !(isLow && (isOnScreen(DRILL) || isOnScreen(FAULTS) || isOnScreen(PLAN))));
+    if (!isOpen()) {
+      return;
+    }
+    boolean isLow = pane.getHeight() < HEIGHT_FOR_LOGS * openLog.getFont().getSize();
+    boolean isCrowded = isLow && (isOnScreen(DRILL) || isOnScreen(FAULTS) || isOnScreen(PLAN));
+    Labels.setShown(logs, display.showsDetails().get() && !isCrowded);
+    if (logs.isVisible()) {
       logEnds.show(shown);
       openLog.setDisable(
           panels.isOnScreen(DataPage.ID)

@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
@@ -16,28 +15,22 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
- * A fault in one direction of a link. Each has a letter for the ring and an icon for the matrix, so
+ * A fault in one direction of a link. Each has a word for the ring and an icon for the matrix, so
  * colour is never the only cue.
  */
 public enum LinkMark {
-  CUT("×", NemesisMsg.MARK_CUT),
-  HELD("H", NemesisMsg.MARK_HELD),
-  LOSSY("L", NemesisMsg.MARK_LOSSY),
-  DELAYED("D", NemesisMsg.MARK_DELAYED),
-  SLOW("S", NemesisMsg.MARK_SLOW),
-  DUPLICATED("2", NemesisMsg.MARK_DUPLICATED),
-  REORDERED("R", NemesisMsg.MARK_REORDERED);
+  CUT(NemesisMsg.MARK_CUT),
+  HELD(NemesisMsg.MARK_HELD),
+  LOSSY(NemesisMsg.MARK_LOSSY),
+  DELAYED(NemesisMsg.MARK_DELAYED),
+  SLOW(NemesisMsg.MARK_SLOW),
+  DUPLICATED(NemesisMsg.MARK_DUPLICATED),
+  REORDERED(NemesisMsg.MARK_REORDERED);
 
-  private final String letter;
   private final NemesisMsg message;
 
-  LinkMark(String letter, NemesisMsg message) {
-    this.letter = letter;
+  LinkMark(NemesisMsg message) {
     this.message = message;
-  }
-
-  public String letter() {
-    return letter;
   }
 
   Ikon icon() {
@@ -64,11 +57,6 @@ public enum LinkMark {
 
   public String styleClass() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  /** "DL": the letters of several, most severe first. */
-  public static String letters(Set<LinkMark> marks) {
-    return marks.stream().sorted().map(LinkMark::letter).collect(Collectors.joining());
   }
 
   /** All marks of a link; empty if it is healthy. */

@@ -5,15 +5,20 @@ import io.lifeboat.console.application.text.GlossaryMsg;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Buttons;
+import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LockNotice;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.PictureMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.panel.Page;
 import io.lifeboat.console.ui.kit.panel.Panel;
 import io.lifeboat.console.ui.side.faults.FaultChips;
 import io.lifeboat.console.ui.side.faults.FaultStrip;
 import java.util.function.BooleanSupplier;
+import javafx.geometry.Insets;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -33,6 +38,8 @@ public final class ClusterPage extends BorderPane {
   private final FaultChips chips;
   private final ActionButton replay;
   private final BooleanSupplier mayReplay;
+  private final Hyperlink toReplicas;
+  private final Hyperlink toTraffic;
   private final VBox below;
 
   /**
@@ -56,7 +63,12 @@ public final class ClusterPage extends BorderPane {
     LockNotice lock = new LockNotice("strip", context);
     HBox.setHgrow(chips, Priority.ALWAYS);
     strip.managedProperty().bind(strip.visibleProperty());
-    below = Boxes.column("below-picture", new HBox(8, lock, chips, replay), strip);
+    toReplicas = link("replicas", PictureMsg.OPEN_REPLICAS, context);
+    toTraffic = link("traffic", PictureMsg.OPEN_TRAFFIC, context);
+    below =
+        Boxes.column(
+            "below-picture", new HBox(8, lock, chips, toReplicas, toTraffic, replay), strip);
+    below.setId("below-picture");
     below.setMinWidth(0);
     below.visibleProperty().bind(context.display().presentingProperty().not());
     below.managedProperty().bind(below.visibleProperty());
@@ -67,6 +79,21 @@ public final class ClusterPage extends BorderPane {
     setCenter(picture);
     setBottom(below);
     getChildren().add(preview);
+  }
+
+  private static Hyperlink link(String place, PictureMsg name, ViewContext context) {
+    Hyperlink link = Buttons.withText(new Hyperlink(), "open-" + place, context.i18n().bind(name));
+    link.setOnAction(_ -> context.navigator().open(place));
+    Labels.setShown(link, false);
+    return Boxes.uncut(link);
+  }
+
+  /** Keeps a strip of this width free at the right of the ring. */
+  public void keepFree(double width) {
+    Insets margin = new Insets(0, width, 0, 0);
+    if (!margin.equals(getMargin(picture))) {
+      setMargin(picture, margin);
+    }
   }
 
   public Page asPage() {
@@ -83,7 +110,7 @@ public final class ClusterPage extends BorderPane {
     double width = Math.min(Math.ceil(preview.prefWidth(-1)), getWidth() - 2 * GAP);
     double height = preview.prefHeight(width);
     double bottom = below.getLayoutY() + strip.getLayoutY() - GAP / 2;
-    preview.resizeRelocate(GAP, bottom - height, width, height);
+    preview.resizeRelocate(Math.rint((getWidth() - width) / 2), bottom - height, width, height);
   }
 
   /** Removes the strip, for a user who may not inject faults. */
@@ -108,6 +135,8 @@ public final class ClusterPage extends BorderPane {
       requestLayout();
     }
     chips.show(state);
+    Labels.setShown(toReplicas, picture.showsDamage());
+    Labels.setShown(toTraffic, state.ledger().overload().isPresent());
     boolean possible = mayReplay.getAsBoolean();
     replay.show(
         i18n,

@@ -2,10 +2,14 @@ package io.lifeboat.console.ui.pages.cluster;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.ui.dock.links.LinkMark;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.PictureMsg;
+import io.lifeboat.console.ui.kit.theme.Fonts;
 import io.lifeboat.console.ui.pages.cluster.RingViewModel.Edge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.VPos;
@@ -17,11 +21,12 @@ import javafx.scene.shape.Polyline;
 import javafx.scene.shape.QuadCurve;
 import javafx.scene.shape.Rectangle;
 import javafx.scene.shape.Shape;
+import javafx.scene.text.Font;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextBoundsType;
 
 /**
- * Draws the links that carry something or have a fault. Each fault has a letter and a dash pattern,
+ * Draws the links that carry something or have a fault. Each fault has words and a dash pattern,
  * and an arrow if it is one-way. Anti-aliased lines are expensive, so they are cached in a group,
  * whose bounds are minimal, and redrawn only on change.
  */
@@ -35,47 +40,56 @@ final class EdgeLayer extends Group {
   private static final double CROSS = 6;
   private static final double BADGE_HEIGHT = 17;
 
-  EdgeLayer() {
-    setManaged(false);
-    setMouseTransparent(true);
-    setCache(true);
-    setCacheHint(CacheHint.SPEED);
+  private static final Font BADGE_FONT = Fonts.bold(12);
+
+  private final I18n i18n;
+  private final Group marksLayer = new Group();
+
+  EdgeLayer(I18n i18n) {
+    this.i18n = i18n;
+    for (Group layer : List.of(this, marksLayer)) {
+      layer.setManaged(false);
+      layer.setMouseTransparent(true);
+      layer.setCache(true);
+      layer.setCacheHint(CacheHint.SPEED);
+    }
+  }
+
+  /** The words, crosses and arrows, which belong above the messages. */
+  Group marksLayer() {
+    return marksLayer;
   }
 
   void draw(List<Edge> edges, RingLayout layout) {
     getChildren().clear();
-    // Marks come last, so that no line runs over a letter.
+    marksLayer.getChildren().clear();
     for (Edge edge : edges) {
       if (edge.isDrawn() && layout.hasPosition(edge.a()) && layout.hasPosition(edge.b())) {
         drawLines(edge, layout);
-      }
-    }
-    for (Edge edge : edges) {
-      if (edge.isDrawn() && layout.hasPosition(edge.a()) && layout.hasPosition(edge.b())) {
         drawMarks(edge, layout);
       }
     }
   }
 
-  /** The places of the letters and crosses, which labels must not cover. */
-  static List<Bounds> markBounds(List<Edge> edges, RingLayout layout) {
+  /** The places of the words and crosses, which labels must not cover. */
+  List<Bounds> markBounds(List<Edge> edges, RingLayout layout) {
     List<Bounds> all = new ArrayList<>();
     for (Edge edge : edges) {
       if (edge.isDrawn() && layout.hasPosition(edge.a()) && layout.hasPosition(edge.b())) {
-        double at = edge.forth().equals(edge.back()) ? MIDDLE : NEAR;
+        double at = edge.isSymmetric() ? MIDDLE : NEAR;
         if (!edge.forth().isEmpty()) {
-          all.add(markBounds(edge, layout, at, edge.forth()));
+          all.add(markBounds(edge, layout, at, words(edge.forth(), edge.forthDelayMs())));
         }
         if (!edge.back().isEmpty()) {
-          all.add(markBounds(edge, layout, 1 - at, edge.back()));
+          all.add(markBounds(edge, layout, 1 - at, words(edge.back(), edge.backDelayMs())));
         }
       }
     }
     return all;
   }
 
-  private static Bounds markBounds(Edge edge, RingLayout layout, double at, Set<LinkMark> marks) {
-    double width = badgeWidth(LinkMark.letters(marks));
+  private static Bounds markBounds(Edge edge, RingLayout layout, double at, String words) {
+    double width = badgeWidth(words);
     return new BoundingBox(
         layout.pointX(edge.a(), edge.b(), at) - width / 2,
         layout.pointY(edge.a(), edge.b(), at) - BADGE_HEIGHT / 2,
@@ -83,8 +97,22 @@ final class EdgeLayer extends Group {
         BADGE_HEIGHT);
   }
 
-  private static double badgeWidth(String letters) {
-    return 8 + 8.5 * letters.length();
+  private static double badgeWidth(String words) {
+    return 10 + Math.ceil(Fonts.width(words, BADGE_FONT));
+  }
+
+  /** Such as "lossy · 300 ms". A cut has a cross instead. */
+  private String words(Set<LinkMark> marks, long delayMs) {
+    return marks.contains(LinkMark.CUT)
+        ? "×"
+        : marks.stream()
+            .sorted()
+            .map(
+                mark ->
+                    mark == LinkMark.DELAYED && delayMs > 0
+                        ? i18n.text(PictureMsg.DELAY, delayMs)
+                        : i18n.text(mark.message()))
+            .collect(Collectors.joining(" · "));
   }
 
   private void drawLines(Edge edge, RingLayout layout) {
@@ -146,20 +174,20 @@ final class EdgeLayer extends Group {
   }
 
   private void drawMarks(Edge edge, RingLayout layout) {
-    if (edge.forth().equals(edge.back())) {
-      drawMark(edge.a(), edge.b(), layout, MIDDLE, edge.forth(), false);
-    } else {
-      drawMark(edge.a(), edge.b(), layout, NEAR, edge.forth(), true);
-      drawMark(edge.b(), edge.a(), layout, NEAR, edge.back(), true);
+    boolean isOneWay = !edge.isSymmetric();
+    drawMark(edge.a(), edge.b(), layout, edge.forth(), edge.forthDelayMs(), isOneWay);
+    if (isOneWay) {
+      drawMark(edge.b(), edge.a(), layout, edge.back(), edge.backDelayMs(), true);
     }
   }
 
-  /** Places the letters at this fraction of the link, with an arrow for a one-way fault. */
+  /** Places the words on the link, with an arrow for a one-way fault. */
   private void drawMark(
-      NodeId from, NodeId to, RingLayout layout, double at, Set<LinkMark> marks, boolean arrow) {
+      NodeId from, NodeId to, RingLayout layout, Set<LinkMark> marks, long delayMs, boolean arrow) {
     if (marks.isEmpty()) {
       return;
     }
+    double at = arrow ? NEAR : MIDDLE;
     double x = layout.pointX(from, to, at);
     double y = layout.pointY(from, to, at);
     double angle =
@@ -169,7 +197,7 @@ final class EdgeLayer extends Group {
       drawCross(x, y);
       reach = CROSS + 3;
     } else {
-      reach = drawBadge(x, y, LinkMark.letters(marks), angle);
+      reach = drawBadge(x, y, words(marks, delayMs), angle);
     }
     if (arrow) {
       drawArrow(x + reach * Math.cos(angle), y + reach * Math.sin(angle), angle, marks);
@@ -181,17 +209,17 @@ final class EdgeLayer extends Group {
       Line bar = new Line(x - CROSS, y - dy, x + CROSS, y + dy);
       bar.getStyleClass().add("cut-mark");
       bar.setStroke(Color.GRAY);
-      getChildren().add(bar);
+      marksLayer.getChildren().add(bar);
     }
   }
 
   /** Says how far the badge reaches in this direction. */
-  private double drawBadge(double x, double y, String letters, double angle) {
-    Text text = new Text(letters);
-    text.getStyleClass().add("link-letter");
+  private double drawBadge(double x, double y, String words, double angle) {
+    Text text = new Text(words);
+    text.getStyleClass().add("link-words");
     text.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER);
     text.setTextOrigin(VPos.CENTER);
-    double width = badgeWidth(letters);
+    double width = badgeWidth(words);
     double height = BADGE_HEIGHT;
     Rectangle box = new Rectangle(x - width / 2, y - height / 2, width, height);
     box.setArcWidth(6);
@@ -204,7 +232,7 @@ final class EdgeLayer extends Group {
               text.setX(x - bounds.getWidth() / 2);
               text.setY(y);
             });
-    getChildren().addAll(box, text);
+    marksLayer.getChildren().addAll(box, text);
     return Math.abs(Math.cos(angle)) * width / 2 + Math.abs(Math.sin(angle)) * height / 2 + 2;
   }
 
@@ -226,6 +254,6 @@ final class EdgeLayer extends Group {
     }
     head.setStroke(Color.GRAY);
     head.setFill(null);
-    getChildren().add(head);
+    marksLayer.getChildren().add(head);
   }
 }

@@ -67,6 +67,12 @@ final class LabelPlacer {
         .or(() -> reserveAround(node, outwards, reach, sizes, _ -> true));
   }
 
+  /** Reserves the place below a node, or else another one at this distance from its middle. */
+  Optional<Bounds> reserveBelow(NodeId node, double reach, Dimension2D size) {
+    return reserveAround(
+        node, Math.PI / 2, new Dimension2D(reach, reach), List.of(size), _ -> true);
+  }
+
   /**
    * Reserves a place for a node's votes on its side. They prefer the middle of the ring, except in
    * a partition, where a small side has room only outside its links.

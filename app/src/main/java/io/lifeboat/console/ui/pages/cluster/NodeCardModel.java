@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.pages.cluster;
 
+import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
@@ -21,9 +22,16 @@ import org.jspecify.annotations.Nullable;
  * One node on the ring.
  *
  * @param note what is wrong with it; null when nothing is
+ * @param offersRepair whether the cluster has found it to be the damaged one
  * @param details its role, its levels and its digest, for the tooltip and for screen readers
  */
-record NodeCardModel(NodeId node, Mark mark, @Nullable Text note, List<Text> details) {
+record NodeCardModel(
+    NodeId node,
+    Mark mark,
+    @Nullable Text note,
+    ReplicaChecksum checksum,
+    boolean offersRepair,
+    List<Text> details) {
 
   /** Nodes report at different moments, so a smaller lag than this says nothing. */
   private static final double LAG_SECONDS = 1.5;
@@ -33,7 +41,9 @@ record NodeCardModel(NodeId node, Mark mark, @Nullable Text note, List<Text> det
   static NodeCardModel of(ConsoleState state, ObservedNode node, PartitionSides sides) {
     int members = state.members().voters().size();
     long behind = entriesBehind(state, node);
-    Badge badge = badge(state, node, behind);
+    ReplicaChecksum checksum = ReplicaChecksum.of(state, node);
+    boolean isDisputed = checksum.standing() == ReplicaChecksum.Standing.DISPUTED;
+    Badge badge = badge(state, node, checksum.standing(), behind);
     Mark mark = Mark.of(node, members == 0 ? state.nodes().size() : members).with(badge);
     List<Text> notes = new ArrayList<>();
     if (isUnusual(node)) {
@@ -47,14 +57,37 @@ record NodeCardModel(NodeId node, Mark mark, @Nullable Text note, List<Text> det
       case BEHIND -> notes.add(Text.of(PictureMsg.BEHIND, behind));
       case NO_ANSWER -> notes.add(Text.of(PictureMsg.NO_ANSWER));
       case UNNOTICED -> notes.add(Text.of(PictureMsg.DAMAGED_UNNOTICED));
-      case DIFFERS -> notes.add(Text.of(PictureMsg.DIFFERS));
+      case DIFFERS -> notes.add(isDisputed ? Text.of(PictureMsg.DIFFERS) : difference(state, node));
       case DAMAGED -> notes.add(Text.of(PictureMsg.DAMAGED));
     }
     return new NodeCardModel(
         node.node(),
         sides.isCutOffFromQuorum(node.node()) ? mark.withoutQuorum() : mark,
         notes.stream().reduce((a, b) -> Text.of(PictureMsg.AND, a, b)).orElse(null),
-        details(state, node));
+        checksum,
+        (badge == Badge.DAMAGED || (badge == Badge.DIFFERS && !isDisputed))
+            && !state.isUnderRepair(node.node()),
+        details(state, node, checksum));
+  }
+
+  private static Text difference(ConsoleState state, ObservedNode node) {
+    return state
+        .detection()
+        .replicas()
+        .findWrongValue(node.node(), state.service().quorum())
+        .map(
+            wrong ->
+                Text.of(
+                    PictureMsg.WRONG_VALUE,
+                    shorten(wrong.key()),
+                    shorten(wrong.value()),
+                    shorten(wrong.right())))
+        .orElse(Text.of(PictureMsg.DIFFERS));
+  }
+
+  /** Users choose keys and values, which may be long or have line breaks. */
+  private static String shorten(String text) {
+    return KeySample.shorten(text).replaceAll("\\p{Cntrl}", "·");
   }
 
   /** Whether it is anything but a follower or a ready leader. */
@@ -64,7 +97,8 @@ record NodeCardModel(NodeId node, Mark mark, @Nullable Text note, List<Text> det
         || (node.role() == Role.LEADER ? !node.ready() : node.role() != Role.FOLLOWER);
   }
 
-  private static Badge badge(ConsoleState state, ObservedNode node, long behind) {
+  private static Badge badge(
+      ConsoleState state, ObservedNode node, ReplicaChecksum.Standing standing, long behind) {
     NodeId id = node.node();
     if (node.status() == NodeStatus.REMOVED) {
       return Badge.NONE;
@@ -72,7 +106,6 @@ record NodeCardModel(NodeId node, Mark mark, @Nullable Text note, List<Text> det
     if (state.detection().filesOf(id).isDamaged()) {
       return Badge.DAMAGED;
     }
-    ReplicaChecksum.Standing standing = ReplicaChecksum.of(state, node).standing();
     if (state.detection().isDamaged(id)
         || standing == ReplicaChecksum.Standing.DIFFERS
         || standing == ReplicaChecksum.Standing.DISPUTED) {
@@ -100,7 +133,8 @@ record NodeCardModel(NodeId node, Mark mark, @Nullable Text note, List<Text> det
     return node.status() == NodeStatus.RUNNING && lag > usual ? lag : 0;
   }
 
-  private static List<Text> details(ConsoleState state, ObservedNode node) {
+  private static List<Text> details(
+      ConsoleState state, ObservedNode node, ReplicaChecksum checksum) {
     boolean silent = node.status() == NodeStatus.NEW || node.status() == NodeStatus.STARTING;
     return List.of(
         Text.of(
@@ -108,6 +142,6 @@ record NodeCardModel(NodeId node, Mark mark, @Nullable Text note, List<Text> det
         silent
             ? Text.of(UiMsg.CARD_NOTHING_KNOWN)
             : Text.of(UiMsg.CARD_LEVELS, node.term(), node.commitIndex()),
-        ReplicaChecksum.of(state, node).brief());
+        checksum.brief());
   }
 }

@@ -1,6 +1,8 @@
 package io.lifeboat.console.ui.pages.cluster;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Mark;
 import io.lifeboat.console.ui.kit.control.RoleMark;
@@ -17,6 +19,7 @@ import javafx.geometry.Point2D;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Region;
@@ -24,7 +27,7 @@ import javafx.scene.shape.Circle;
 import javafx.scene.text.TextAlignment;
 import javafx.util.Duration;
 
-/** One node on the ring. Its bounds are those of its largest mark; its note lies outside. */
+/** One node on the ring. Its bounds are those of its largest mark; its labels lie outside. */
 final class NodeCardView extends Region {
   private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
   private static final PseudoClass DOWN = PseudoClass.getPseudoClass("down");
@@ -38,11 +41,16 @@ final class NodeCardView extends Region {
   private final RoleMark mark;
   private final Circle halo = new Circle();
   private final Label note = Labels.plain("card-note");
+  private final Label checksum = Labels.plain("card-checksum");
+  private final Actions actions;
+  private final ActionButton repair;
+  private boolean offersRepair;
   private final Tooltip tooltip = new Tooltip();
   private Runnable onFire = () -> {};
 
-  NodeCardView(NodeId node) {
+  NodeCardView(NodeId node, Actions actions) {
     this.node = node;
+    this.actions = actions;
     mark = new RoleMark(node.toString(), 56);
     setId("node-" + node);
     // Placed and sized by the ring, not by the pane it lies in.
@@ -54,12 +62,22 @@ final class NodeCardView extends Region {
     // text change does not redraw the circles.
     mark.setCache(true);
     halo.setCache(true);
-    note.setCache(true);
+    for (Label label : List.of(note, checksum)) {
+      label.setCache(true);
+      label.setManaged(false);
+      label.setVisible(false);
+      label.setMouseTransparent(true);
+    }
     note.setId("note-" + node);
-    note.setManaged(false);
     note.setWrapText(true);
-    note.setVisible(false);
-    note.setMouseTransparent(true);
+    checksum.setId("ring-checksum-" + node);
+    repair =
+        new ActionButton(
+            "ring-repair-" + node,
+            () -> actions.submit(actions.repair(node).command()),
+            "kit-primary");
+    repair.setManaged(false);
+    repair.setVisible(false);
     halo.getStyleClass().add("halo");
     tooltip.setShowDelay(Duration.millis(500));
     Tooltip.install(this, tooltip);
@@ -71,16 +89,31 @@ final class NodeCardView extends Region {
     return node;
   }
 
-  /** The note, which the ring adds next to this card. */
-  Label note() {
-    return note;
+  /** What the ring adds next to this card. */
+  List<Node> labels() {
+    return List.of(checksum, note, repair);
   }
 
-  /** Updates the node, and returns whether its parts have kept their sizes. */
-  boolean show(NodeCardModel card, I18n i18n) {
+  /**
+   * Updates the node, and returns whether its parts have kept their sizes.
+   *
+   * @param hasControls false on the stage
+   */
+  boolean show(NodeCardModel card, boolean hasControls, I18n i18n) {
     String text = card.note() == null ? "" : i18n.text(card.note());
+    String digits = card.checksum().signedDigits();
+    boolean offers = hasControls && card.offersRepair();
     boolean same =
-        card.mark().equals(mark.markProperty().get()) && text.length() == note.getText().length();
+        card.mark().equals(mark.markProperty().get())
+            && text.length() == note.getText().length()
+            && digits.length() == checksum.getText().length()
+            && offers == offersRepair;
+    offersRepair = offers;
+    if (offers) {
+      repair.show(i18n, actions.repair(node));
+    }
+    checksum.setText(digits);
+    Labels.setTroubled(checksum, card.checksum().differs());
     mark.setMark(card.mark());
     note.setText(text);
     note.pseudoClassStateChanged(DOWN, card.mark().shape().isDown());
@@ -148,6 +181,46 @@ final class NodeCardView extends Region {
     halo.setRadius(d / 2 + follower * HALO);
   }
 
+  /** The place stays reserved without digits, so that no other label jumps when they pause. */
+  void placeChecksum(LabelPlacer placer, Point2D lag, double follower) {
+    // The digits differ in width, but the label must not.
+    double em = checksum.getFont().getSize();
+    Dimension2D size =
+        new Dimension2D(
+            Math.ceil(em * (0.9 + 0.62 * Math.max(4, checksum.getText().length()))),
+            Math.ceil(1.5 * em));
+    Optional<Bounds> found =
+        placer.reserveBelow(node, diameter(follower) / 2 + follower * HALO, size);
+    checksum.setVisible(found.isPresent() && !checksum.getText().isEmpty());
+    found.ifPresent(box -> move(checksum, box, placer.cornerAfterShift(box, lag)));
+  }
+
+  /** Puts the button next to the node's note. The node's panel has it too. */
+  void placeRepair(LabelPlacer placer, Position place, Point2D lag) {
+    Optional<Bounds> found = Optional.empty();
+    if (offersRepair) {
+      Bounds words = note.isVisible() ? note.getBoundsInParent() : getBoundsInParent();
+      double width = Math.ceil(repair.prefWidth(-1));
+      double left = words.getCenterX() < place.x() ? words.getMaxX() - width : words.getMinX();
+      found =
+          placer.reserveNear(
+              new BoundingBox(
+                  Math.rint(left - lag.getX()),
+                  Math.rint(words.getMaxY() - lag.getY() + 4),
+                  width,
+                  Math.ceil(repair.prefHeight(width))));
+    }
+    if (found.isEmpty() && repair.isFocusWithin()) {
+      requestFocus();
+    }
+    repair.setVisible(found.isPresent());
+    found.ifPresent(box -> move(repair, box, placer.cornerAfterShift(box, lag)));
+  }
+
+  private static void move(Region label, Bounds box, Point2D corner) {
+    label.resizeRelocate(corner.getX(), corner.getY(), box.getWidth(), box.getHeight());
+  }
+
   /**
    * Puts the note next to the node. If there is no room, only the tooltip has its text.
    *
@@ -166,8 +239,7 @@ final class NodeCardView extends Region {
     found.ifPresent(
         box -> {
           alignNote(box, place.x());
-          Point2D corner = placer.cornerAfterShift(box, lag);
-          note.resizeRelocate(corner.getX(), corner.getY(), box.getWidth(), box.getHeight());
+          move(note, box, placer.cornerAfterShift(box, lag));
         });
   }
 

@@ -40,12 +40,15 @@ record RingLayout(List<Position> places, double clientX, double clientY, double 
   /** The width of a node's note, in units of the text size. */
   static final double NOTE_EMS = 8.5;
 
+  /** The height of the checksum below a node, in units of the text size. */
+  private static final double CHECKSUM_EMS = 1.7;
+
   /** A link whose middle is this close to the client bends around it. It allows for rounding. */
   static final double ON_CLIENT = 2;
 
   /**
-   * The usual ring. It leaves room for a note and for the leader's mark at every place, so that no
-   * place depends on a node's state.
+   * The usual ring. It leaves room for the labels and for the leader's mark at every place, so that
+   * no place depends on a node's state.
    *
    * @param em the text size in pixels
    */
@@ -64,14 +67,15 @@ record RingLayout(List<Position> places, double clientX, double clientY, double 
     double mark = Math.clamp(Math.min(width * 0.7, height) / (crowded ? 8.5 : 6.2), 32, 140);
     double reach = mark * (LEADER_SCALE / 2 + 0.12);
     double top = reach + (crowded ? em : 0);
-    double room = Math.max(mark, height - top - reach);
+    double room = Math.max(mark, height - top - reach - CHECKSUM_EMS * em);
     // An odd number of nodes leaves six o'clock empty, so the ring can sit lower.
     double lowest = Math.max(0.4, Arrays.stream(angles).map(a -> -Math.cos(a)).max().orElse(1));
     double radiusY = room / (1 + lowest);
     // A low ring uses more of the width, so that its nodes stay apart.
     double radiusX =
         Math.min(
-            Math.max(mark * 2, width / 2 - NOTE_EMS * em - reach), radiusY * (crowded ? 2 : 1.55));
+            Math.max(mark * 2, width / 2 - NOTE_EMS * em - reach),
+            Math.max(radiusY * (crowded ? 2 : 1.55), (crowded ? 24 : 17) * em));
     double centreX = width / 2;
     double centreY = top + radiusY;
     List<Position> places = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
@@ -43,14 +44,15 @@ import org.jspecify.annotations.Nullable;
  * leaves its place only to slide to its side of a partition.
  */
 public final class RingView extends Region {
-  /** On the stage, a node that the speaker has picked keeps its halo for this long. */
+  /** Without its panel, as on the stage, a picked node keeps its halo for this long. */
   private static final long PICKED_NANOS = 3_000_000_000L;
 
   private static final double SLIDE_NANOS = 600e6;
 
   private final Display display;
   private final I18n i18n;
-  private final EdgeLayer edgeLayer = new EdgeLayer();
+  private final Actions actions;
+  private final EdgeLayer edgeLayer;
   private final ParticleLayer particleLayer = new ParticleLayer();
   private final ElectionLayer electionLayer;
   private final ClientGauge gauge;
@@ -88,7 +90,8 @@ public final class RingView extends Region {
   private List<Edge> edges = List.of();
   private @Nullable RingViewModel last;
   private boolean resting;
-  private long pickedNanos;
+  private boolean showsSelection;
+  private long pickedNanos = System.nanoTime() - PICKED_NANOS;
   private List<Object> drawnSides = List.of();
   private List<Object> drawnPreview = List.of();
 
@@ -96,6 +99,8 @@ public final class RingView extends Region {
     Palette palette = context.appearance().theme().palette();
     this.display = context.display();
     this.i18n = context.i18n();
+    this.actions = context.actions();
+    edgeLayer = new EdgeLayer(i18n);
     this.palette = palette;
     this.partitionGesture = new PartitionGesture(context, cutLayer, () -> layout);
     this.hover = new LinkHover(i18n, display::shown);
@@ -134,6 +139,7 @@ public final class RingView extends Region {
             cutLayer.backgroundLayer(),
             edgeLayer,
             particleLayer,
+            edgeLayer.marksLayer(),
             client);
     getChildren().addAll(gauge.nodes());
     getChildren().addAll(cardLayer, electionLayer, previewLayer, caption, legend, notice);
@@ -145,13 +151,18 @@ public final class RingView extends Region {
         .selectedProperty()
         .addListener(
             (o, was, is) -> {
-              pickedNanos = System.nanoTime();
+              // The first node is selected without the user.
+              pickedNanos = was == null ? pickedNanos : System.nanoTime();
               markSelection();
             });
     display.previewedProperty().addListener((o, was, is) -> requestLayout());
     display
         .presentingProperty()
-        .addListener((o, was, is) -> pickedNanos = System.nanoTime() - PICKED_NANOS);
+        .addListener(
+            (o, was, is) -> {
+              pickedNanos = System.nanoTime() - PICKED_NANOS;
+              refresh();
+            });
     setMinSize(320, 210);
   }
 
@@ -286,6 +297,7 @@ public final class RingView extends Region {
     electionLayer.draw();
     drawnSides = List.of();
     if (last != null) {
+      edgeLayer.draw(edges, layout);
       render(last);
       requestLayout();
     }
@@ -302,7 +314,9 @@ public final class RingView extends Region {
     }
     boolean fits = sameNodes && last != null && model.hasSameAppearance(last);
     for (NodeCardModel card : model.cards()) {
-      fits &= Objects.requireNonNull(cards.get(card.node())).show(card, i18n);
+      fits &=
+          Objects.requireNonNull(cards.get(card.node()))
+              .show(card, !display.presentingProperty().get(), i18n);
     }
     notice.setText(model.notice() == null ? "" : i18n.text(model.notice()));
     notice.setVisible(model.notice() != null);
@@ -324,10 +338,11 @@ public final class RingView extends Region {
     cards.clear();
     cardLayer.getChildren().clear();
     for (NodeCardModel card : model.cards()) {
-      NodeCardView view = new NodeCardView(card.node());
+      NodeCardView view = new NodeCardView(card.node(), actions);
       installCardHandlers(view);
       cards.put(card.node(), view);
-      cardLayer.getChildren().addAll(view, view.note());
+      cardLayer.getChildren().add(view);
+      cardLayer.getChildren().addAll(view.labels());
     }
     // The new cards need their order for the keyboard.
     arrangedRoom = List.of();
@@ -339,9 +354,12 @@ public final class RingView extends Region {
     card.setOnMousePressed(
         e -> {
           card.requestFocus();
-          display.pick(card.node());
           if (e.getButton() == MouseButton.PRIMARY) {
             menu.hide();
+            display.pick(card.node());
+          } else {
+            // A panel that opened now would move the node away from its menu.
+            display.selectedProperty().set(card.node());
           }
           // A line that starts on a node would run through it.
           e.consume();
@@ -370,7 +388,7 @@ public final class RingView extends Region {
    * it also moves when a panel closes or a button is disabled.
    */
   private void activateCard(NodeCardView card) {
-    if (card.node().equals(display.selected())) {
+    if (showsSelection && card.node().equals(display.selected())) {
       menus.fill(menu, card.node());
       menu.show(card, Side.BOTTOM, 0, 0);
     } else {
@@ -378,9 +396,17 @@ public final class RingView extends Region {
     }
   }
 
+  boolean showsDamage() {
+    return last != null && last.cards().stream().anyMatch(card -> card.mark().badge().isDamage());
+  }
+
+  /** Whether a panel is open that concerns the selected node. */
+  public void setShowsSelection(boolean on) {
+    showsSelection = on;
+  }
+
   private void markSelection() {
-    boolean shown =
-        !display.presentingProperty().get() || System.nanoTime() - pickedNanos < PICKED_NANOS;
+    boolean shown = showsSelection || System.nanoTime() - pickedNanos < PICKED_NANOS;
     for (NodeCardView card : cards.values()) {
       card.setSelected(shown && card.node().equals(display.selected()));
     }
@@ -428,7 +454,9 @@ public final class RingView extends Region {
     }
     String text =
         i18n.text(
-            electionLayer.hasTimers() ? Text.of(LogMsg.TIMER_ESTIMATE) : model.caption(resting));
+            electionLayer.hasTimers()
+                ? Text.of(LogMsg.TIMER_ESTIMATE)
+                : model.caption(display.showsDetails().get(), resting));
     // Moves the legend aside for long labels, but not for a change of one digit.
     boolean longer = Math.abs(text.length() - caption.getText().length()) > 4;
     caption.setText(text);
@@ -543,11 +571,13 @@ public final class RingView extends Region {
   private void placeLabels(SideLayer regions, Bounds area) {
     RingLayout ring = target.ring();
     Bounds clientBox = clientBounds(ring);
-    List<Bounds> marks = new ArrayList<>(EdgeLayer.markBounds(edges, ring));
+    List<Bounds> marks = new ArrayList<>(edgeLayer.markBounds(edges, ring));
     marks.add(clientBox);
     cards.forEach((node, card) -> marks.addAll(card.partsAt(ring.place(node), ring.mark())));
     LabelPlacer placer = new LabelPlacer(target, area, marks);
+    cards.forEach((node, card) -> card.placeChecksum(placer, lag(node), ring.mark()));
     cards.forEach((node, card) -> card.placeNote(placer, ring.place(node), lag(node), ring.mark()));
+    cards.forEach((node, card) -> card.placeRepair(placer, ring.place(node), lag(node)));
     // A side of a partition may have its name in the corner of the chips.
     double top =
         (notice.isVisible() ? notice.getHeight() + 14 : 10)

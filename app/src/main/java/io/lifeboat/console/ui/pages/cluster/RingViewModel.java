@@ -6,16 +6,15 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LinkState;
 import io.lifeboat.console.application.state.ObservedNode;
-import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.dock.links.LinkMark;
+import io.lifeboat.console.ui.kit.i18n.PictureMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,18 @@ record RingViewModel(
    * @param forth what is wrong on the way from a to b
    * @param back what is wrong on the way from b to a
    */
-  record Edge(NodeId a, NodeId b, Set<LinkMark> forth, Set<LinkMark> back, LinkUsage use) {
+  record Edge(
+      NodeId a,
+      NodeId b,
+      Set<LinkMark> forth,
+      Set<LinkMark> back,
+      long forthDelayMs,
+      long backDelayMs,
+      LinkUsage use) {
+    boolean isSymmetric() {
+      return forth.equals(back) && forthDelayMs == backDelayMs;
+    }
+
     boolean isHealthy() {
       return forth.isEmpty() && back.isEmpty();
     }
@@ -59,31 +69,19 @@ record RingViewModel(
   }
 
   /**
-   * The message rate, and a legend of the link letters in use.
+   * What the checksums mean, or with the details the message rate.
    *
    * @param resting whether message animation is paused until the pointer is over the ring
    */
-  Text caption(boolean resting) {
-    List<Text> marks =
-        edges.stream()
-            .filter(Edge::isDrawn)
-            .flatMap(edge -> Stream.concat(edge.forth().stream(), edge.back().stream()))
-            .distinct()
-            .sorted()
-            .map(mark -> Text.of(NemesisMsg.MARK_IN_LEGEND, mark.letter(), Text.of(mark.message())))
-            .toList();
-    if (marks.isEmpty()) {
-      return messagesPerSecond
-          .map(
-              rate ->
-                  Text.of(resting ? UiMsg.OVERVIEW_CAPTION_RESTING : UiMsg.OVERVIEW_CAPTION, rate))
-          .orElseGet(() -> Text.of(UiMsg.OVERVIEW_CAPTION_NONE));
+  Text caption(boolean showsDetails, boolean resting) {
+    if (!showsDetails && cards.stream().anyMatch(card -> card.checksum().digits() != null)) {
+      return Text.of(PictureMsg.CHECKSUMS);
     }
-    Text all = marks.getFirst();
-    for (Text next : marks.subList(1, marks.size())) {
-      all = Text.of(NemesisMsg.LEGEND_AND, all, next);
-    }
-    return Text.of(NemesisMsg.CAPTION_MARKS, messagesPerSecond.orElse(0L), all);
+    return messagesPerSecond
+        .map(
+            rate ->
+                Text.of(resting ? UiMsg.OVERVIEW_CAPTION_RESTING : UiMsg.OVERVIEW_CAPTION, rate))
+        .orElseGet(() -> Text.of(UiMsg.OVERVIEW_CAPTION_NONE));
   }
 
   /** Whether marks, links and notice are the same, whatever the figures. */
@@ -120,10 +118,16 @@ record RingViewModel(
             forth.cut() && back.cut() && sides.explainsCut(a, b)
                 ? LinkUsage.SEPARATED
                 : linkUsage(a, b, state);
-        edges.add(new Edge(a, b, LinkMark.of(forth), LinkMark.of(back), use));
+        edges.add(
+            new Edge(
+                a, b, LinkMark.of(forth), LinkMark.of(back), delayMs(forth), delayMs(back), use));
       }
     }
     return List.copyOf(edges);
+  }
+
+  private static long delayMs(LinkState link) {
+    return link.disturbances().stream().mapToLong(each -> each.effect().delayMs()).sum();
   }
 
   private static LinkUsage linkUsage(NodeId a, NodeId b, ConsoleState state) {

@@ -14,8 +14,8 @@ import javafx.scene.layout.Region;
 
 /**
  * Lays out the page, the dock below it and the side next to both. Pages on which nodes are broken
- * start with the side and the dock, the others without them. Each page remembers what the user
- * shows or hides.
+ * have room for the side and the dock, the others start without them. Each page remembers what the
+ * user shows or hides.
  */
 public final class WorkspaceLayout {
   private final Deck pages;
@@ -29,6 +29,7 @@ public final class WorkspaceLayout {
   private final Set<String> pagesWithSide;
   private final Set<String> pagesWithDock;
   private boolean presenting;
+  private boolean isDockCompact;
 
   /**
    * Arranges the parts.
@@ -68,7 +69,10 @@ public final class WorkspaceLayout {
     return Math.max(0.5, 1 - Math.clamp(width * 0.28, 336, 460) / width);
   }
 
-  private static double pageHeight(double height, double textScale) {
+  private double pageHeight(double height, double textScale) {
+    if (isDockCompact) {
+      return Math.max(0.5, 1 - Math.clamp(height * 0.21, 132, 190) * textScale / height);
+    }
     // In a low window, the timeline gets what the ring can spare, until five lanes are readable.
     double dock =
         Math.max(Math.clamp(height - 360 * textScale, 170, 215), Math.min(height * 0.3, 330));
@@ -83,6 +87,29 @@ public final class WorkspaceLayout {
   public void setPresenting(boolean on) {
     presenting = on;
     arrange();
+  }
+
+  public boolean hasSide(String page) {
+    return pagesWithSide.contains(page);
+  }
+
+  public void addSide(String page) {
+    pagesWithSide.add(page);
+    arrange();
+  }
+
+  /** Hides the side on the current page. */
+  public void hideSide() {
+    pagesWithSide.remove(pages.selected());
+    arrange();
+  }
+
+  /** Gives the dock only the height of two rows, unless the user has chosen another one. */
+  public void setDockCompact(boolean on) {
+    if (isDockCompact != on) {
+      isDockCompact = on;
+      withDock.placeAgain();
+    }
   }
 
   public void toggleSide() {

@@ -46,6 +46,10 @@ final class CardPlacement {
         .orElseThrow();
   }
 
+  static double roomFor(double cardWidth) {
+    return Math.ceil(cardWidth) + EDGE + GAP;
+  }
+
   private static double coveredArea(Bounds place, List<Bounds> subjects) {
     return subjects.stream()
         .mapToDouble(

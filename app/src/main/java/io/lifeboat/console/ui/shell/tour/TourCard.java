@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 record TourCard(Text text, @Nullable String target, List<String> subjects) {
   private static final String SHED_BATCH = "degrade-shed-batch";
-  private static final List<String> RING = List.of("status-band", "overview", "fault-strip");
-  private static final List<String> REPLICAS = List.of("status-band", "replica-view", "break-it");
+  private static final List<String> RING =
+      List.of("status-band", "overview", "below-picture", "clients");
   private static final List<String> TRAFFIC =
       List.of(
           "status-band",
@@ -57,10 +57,10 @@ record TourCard(Text text, @Nullable String target, List<String> subjects) {
         boolean isFound = damage.map(DamageProgress::foundMicros).isPresent();
         yield new TourCard(
             Text.of(isFound ? TourMsg.REPAIR : TourMsg.SEARCHING, damaged),
-            "mend-" + damaged,
-            REPLICAS);
+            "ring-repair-" + damaged,
+            RING);
       }
-      case REPAIRED -> new TourCard(Text.of(TourMsg.REPAIRED, damaged), null, REPLICAS);
+      case REPAIRED -> new TourCard(Text.of(TourMsg.REPAIRED, damaged), null, RING);
       case KILL -> new TourCard(Text.of(TourMsg.KILL), "quick-kill-leader", RING);
       case ELECTED ->
           new TourCard(

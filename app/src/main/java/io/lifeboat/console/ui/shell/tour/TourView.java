@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * because the user performs each step.
  */
 public final class TourView extends Pane {
-  /** The card fits below the ring or the replicas if it is wide, and next to them if narrow. */
+  /** The card fits below the traffic if it is wide, and next to the ring if it is narrow. */
   private static final List<Double> WIDTHS_EMS = List.of(33.0, 26.0, 20.5);
 
   private static final double MARGIN = 4;
@@ -97,6 +97,13 @@ public final class TourView extends Pane {
 
   public boolean isRunning() {
     return tour != null;
+  }
+
+  /** The room that the narrowest card takes at the edge of the window; 0 without a tour. */
+  public double widthNeeded() {
+    return isRunning()
+        ? CardPlacement.roomFor(WIDTHS_EMS.getLast() * label.getFont().getSize())
+        : 0;
   }
 
   /** Whether Esc ends the tour. During a replay it ends only that, as the status band says. */

@@ -3,7 +3,6 @@ package io.lifeboat.console.ui.side.faults;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
-import io.lifeboat.console.ui.kit.context.Navigator;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Labels;
@@ -24,7 +23,6 @@ public final class FaultStrip extends HBox {
   private final I18n i18n;
   private final Map<QuickFault, ActionButton> buttons = new EnumMap<>(QuickFault.class);
   private final ActionButton custom;
-  private final Navigator navigator;
   private final Label preview = Labels.plain("cut-words");
   private @Nullable QuickFault previewed;
 
@@ -37,12 +35,10 @@ public final class FaultStrip extends HBox {
     this.display = context.display();
     this.actions = context.actions();
     this.i18n = context.i18n();
-    navigator = context.navigator();
     setId("fault-strip");
     getStyleClass().add("fault-strip");
     for (QuickFault fault : QuickFault.values()) {
       ActionButton button = new ActionButton(fault.id(), () -> inject(fault));
-      button.button().getStyleClass().add("destructive");
       button.hoverProperty().subscribe((was, is) -> setHovered(fault, is));
       button.button().focusVisibleProperty().subscribe((was, is) -> setHovered(fault, is));
       buttons.put(fault, button);
@@ -73,9 +69,6 @@ public final class FaultStrip extends HBox {
   private void inject(QuickFault fault) {
     item(fault).ifPresent(item -> actions.submit(item.command()));
     setHovered(fault, false);
-    if (fault == QuickFault.DAMAGE_DATA) {
-      navigator.open("replicas");
-    }
   }
 
   private Optional<ActionItem> item(QuickFault fault) {

@@ -150,7 +150,7 @@ final class LedgerView extends BorderPane {
 
     void show(Entry entry) {
       name.setText(i18n.text(entry.name()));
-      detail.setText(i18n.text(UiMsg.LEDGER_DETAIL, entry.id(), entry.phase(), entry.timeLeft()));
+      detail.setText(i18n.text(UiMsg.LEDGER_DETAIL, entry.phase(), entry.timeLeft()));
       Labels.showOrHide(evidence, i18n, entry.evidence());
       ActionItem item = actions.item("revert", entry.revert());
       Text label = entry.revert() instanceof RevertFault ? Text.of(UiMsg.REVERT) : item.name();

@@ -25,10 +25,10 @@ import java.util.TreeSet;
 /** The faults of the strip below the picture. Each finds its own target. */
 public enum QuickFault {
   KILL_LEADER(FrameMsg.KILL_LEADER, FrameMsg.NEEDS_LEADER),
-  SPLIT_NETWORK(FrameMsg.SPLIT_NETWORK, FrameMsg.NEEDS_MINORITY),
-  SLOW_LINK(FrameMsg.SLOW_LINK, FrameMsg.NEEDS_FOLLOWER),
   DAMAGE_DATA(FrameMsg.DAMAGE_DATA, FrameMsg.NEEDS_FOLLOWER),
-  OVERLOAD(FrameMsg.OVERLOAD, FrameMsg.NEEDS_LEADER);
+  OVERLOAD(FrameMsg.OVERLOAD, FrameMsg.NEEDS_LEADER),
+  SPLIT_NETWORK(FrameMsg.SPLIT_NETWORK, FrameMsg.NEEDS_MINORITY),
+  SLOW_LINK(FrameMsg.SLOW_LINK, FrameMsg.NEEDS_FOLLOWER);
 
   private static final int DELAY_MS = 300;
 

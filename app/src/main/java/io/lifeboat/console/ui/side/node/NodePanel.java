@@ -37,7 +37,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The selected node: whether it runs and what it believes, the actions on it, and its details. The
+ * The selected node: the actions on it, whether it runs, what it believes, and its details. The
  * effect of the action under the pointer takes the place of the details.
  */
 public final class NodePanel extends VBox {
@@ -83,25 +83,23 @@ public final class NodePanel extends VBox {
     terminal.setMaxWidth(Double.MAX_VALUE);
     Labels.showOrHide(terminal, null);
     Label revert = Labels.line(i18n.bind(UiMsg.FAULT_DURATION), "column-head");
-    Boxes.stretched(name);
-    HBox firstLine = Boxes.centredRow(6, name, revert, durationChooser);
-    VBox words = new VBox(firstLine, role);
+    VBox words = new VBox(name, role);
     words.setMinWidth(0);
     HBox.setHgrow(words, Priority.ALWAYS);
     HBox head = Boxes.centredRow(12, mark, words);
     comparison.getStyleClass().add("comparison");
     rows.getStyleClass().add("value-rows");
     // What can grow goes below the buttons, so that they never move.
-    details = Boxes.column("faceplate-body", disagreement, reason, indexes, rows);
+    details =
+        Boxes.column("faceplate-body", disagreement, reason, checks, comparison, indexes, rows);
     StackPane below = new StackPane(details, new VBox(4, preview, terminal));
     below.getChildren().getLast().setMouseTransparent(true);
     body =
         Boxes.column(
             "faceplate-body",
             head,
-            checks,
-            comparison,
             buttons,
+            Boxes.centredRow(6, revert, durationChooser),
             new LockNotice("node", context),
             below);
     getChildren().addAll(empty, body);

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.pages.data.log;
 
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.ui.kit.control.Canvases;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.PictureMsg;
 import io.lifeboat.console.ui.kit.theme.Appearance;
@@ -8,6 +9,7 @@ import io.lifeboat.console.ui.kit.theme.Fonts;
 import io.lifeboat.console.ui.kit.theme.Palette;
 import io.lifeboat.console.ui.kit.theme.Themes;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
@@ -19,12 +21,19 @@ import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import javafx.scene.text.TextAlignment;
 
-/** Draws the {@link LogTails}: a row for each node, with its checksum. */
+/** Draws the {@link LogTails}: a row for each node, with its checksum, and a legend. */
 public final class LogTailsView extends Region {
   private static final int COLUMNS = 14;
   private static final double DOWN_OPACITY = 0.35;
   private static final double NAME_EMS = 2.2;
   private static final double CHECKSUM_EMS = 6.6;
+
+  private static final List<Map.Entry<LogTails.Entry, PictureMsg>> LEGEND =
+      List.of(
+          Map.entry(LogTails.Entry.CURRENT, PictureMsg.LOGS_CURRENT),
+          Map.entry(LogTails.Entry.EARLIER, PictureMsg.LOGS_EARLIER),
+          Map.entry(LogTails.Entry.UNCOMMITTED, PictureMsg.LOGS_UNCOMMITTED),
+          Map.entry(LogTails.Entry.CONFLICT, PictureMsg.LOGS_CONFLICT));
 
   private final I18n i18n;
   private final Appearance appearance;
@@ -60,7 +69,7 @@ public final class LogTailsView extends Region {
   private void paint() {
     double em = Themes.textPx(appearance.textScale());
     double step = Math.round(em * (shown.rows().size() > 5 ? 1.15 : 1.55));
-    setPrefHeight(step * shown.rows().size());
+    setPrefHeight(step * shown.rows().size() + Math.round(1.5 * em));
     canvas.setWidth(getWidth());
     canvas.setHeight(getPrefHeight());
     GraphicsContext g = canvas.getGraphicsContext2D();
@@ -68,6 +77,20 @@ public final class LogTailsView extends Region {
     g.setTextBaseline(VPos.CENTER);
     for (int i = 0; i < shown.rows().size(); i++) {
       paint(g, shown.rows().get(i), i * step, step, em);
+    }
+    paintLegend(g, canvas.getHeight() - Math.round(0.6 * em), 0.82 * em);
+  }
+
+  private void paintLegend(GraphicsContext g, double middle, double em) {
+    double side = Math.round(0.9 * em);
+    double x = 0;
+    for (Map.Entry<LogTails.Entry, PictureMsg> key : LEGEND) {
+      paint(g, key.getKey(), new BoundingBox(x, Math.rint(middle - side / 2), side, side), false);
+      String name = i18n.text(key.getValue());
+      Color colour = appearance.theme().palette().muted();
+      Canvases.setTextStyle(g, Fonts.of(em), colour, TextAlignment.LEFT, VPos.CENTER);
+      g.fillText(name, x + side + 3, middle);
+      x += Math.rint(side + Fonts.width(name, g.getFont()) + 0.9 * em);
     }
   }
 
