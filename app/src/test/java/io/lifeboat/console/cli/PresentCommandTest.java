@@ -25,11 +25,11 @@ class PresentCommandTest extends ConsoleCommandTest {
 
   @Test
   void startsOnlyAtAPartThatExists() {
-    CommandRun beyond = CommandRun.of("present", "a-leader-dies", "--from", "9");
+    CommandRun beyond = CommandRun.of("present", "a-leader-dies", "--from", "10");
 
-    assertThat(CommandRun.of("present", "a-leader-dies", "--from", "8").code()).isEqualTo(7);
+    assertThat(CommandRun.of("present", "a-leader-dies", "--from", "9").code()).isEqualTo(7);
     assertThat(beyond.code()).isEqualTo(2);
-    assertThat(beyond.output()).contains("--from", "1", "8");
+    assertThat(beyond.output()).contains("--from", "1", "9");
   }
 
   @Test

@@ -308,28 +308,28 @@ class PresentationTest extends GuiTest {
     open(cluster, 1280, 640);
     awaitLeader(N1);
     startDemo(BuiltInDemos.load("a-network-breaks"));
-    await("the first part", () -> textOf("caption-line").contains("1 of 12"));
+    await("the first part", () -> textOf("caption-line").contains("1 of 14"));
 
     press(KeyCode.TAB);
     await("the replicas", () -> isThere("stage-replicas"));
     pressAfterPause(KeyCode.PAGE_DOWN);
-    await("the part", () -> isThere("stage-logs") && textOf("caption-line").contains("1 of 12"));
+    await("the part", () -> isThere("stage-logs") && textOf("caption-line").contains("1 of 14"));
     press(KeyCode.B);
     await("black", () -> isThere("black-stage"));
     pressAfterPause(KeyCode.PAGE_DOWN);
     await("light", () -> !isThere("black-stage"));
     press(KeyCode.ESCAPE);
-    await("the chooser", () -> isThere("present-resume") && isThere("present-chapter-6"));
+    await("the chooser", () -> isThere("present-resume") && isThere("present-chapter-7"));
     shot("chooser-in-talk");
     pressAfterPause(KeyCode.PAGE_DOWN);
 
     await("the stage", () -> !isThere("stage-chooser"));
-    assertThat(onFx(() -> textOf("caption-line"))).contains("1 of 12");
+    assertThat(onFx(() -> textOf("caption-line"))).contains("1 of 14");
     assertThat(cluster.asked()).isEmpty();
     assertThat(reopened).isEmpty();
     press(KeyCode.N);
     await("the next chapter", () -> reopened.size() == 1);
-    assertThat(reopened.getFirst().start().part()).isEqualTo(6);
+    assertThat(reopened.getFirst().start().part()).isEqualTo(7);
   }
 
   @Test

@@ -60,6 +60,7 @@ class ShowMeTest extends GuiTest {
     shot("show-me-start");
     press(KeyCode.SPACE);
 
+    awaitCaption("When will the service be back?");
     awaitCaption("are killed");
     shot("show-me-killed");
     click("show-me-next");
@@ -80,7 +81,8 @@ class ShowMeTest extends GuiTest {
   @Test
   void endsOnCardWithWayBack() throws Exception {
     openByPalette("leader election");
-    for (String caption : List.of("A write counts", "The first to go", "On the right")) {
+    for (String caption :
+        List.of("What will happen if it dies?", "The first to go", "On the right")) {
       awaitCaption(caption);
       click("show-me-next");
     }

@@ -144,7 +144,7 @@ class TalkTest extends GuiTest {
   @Test
   void claimOfThreeRunningNodesFindsFourth() {
     Predicate<ConsoleState> claim =
-        Objects.requireNonNull(CaptionClaims.ALL.get("a-leader-dies")).get(3);
+        Objects.requireNonNull(CaptionClaims.ALL.get("a-leader-dies")).get(4);
 
     assertThat(claim.test(Facts.healthy(5).killed(4).killed(5).state())).isTrue();
     assertThat(claim.test(Facts.healthy(5).killed(5).state())).isFalse();

@@ -7,12 +7,12 @@ import io.lifeboat.console.application.text.Text;
 
 /** The subjects that a user can ask to see. Each is an excerpt of a built-in demonstration. */
 public enum ShowMe {
-  RETRY_STORM("retry-storm", 4, 11),
+  RETRY_STORM("retry-storm", 4, 12),
   ELECTION("a-leader-dies", 1, 3),
-  LOST_QUORUM("a-leader-dies", 1, 8),
-  PARTITION("a-network-breaks", 1, 8),
+  LOST_QUORUM("a-leader-dies", 1, 9),
+  PARTITION("a-network-breaks", 1, 10),
   CORRUPTION("three-mechanisms", 1, 5),
-  OVERLOAD("doing-less-on-purpose", 1, 6);
+  OVERLOAD("doing-less-on-purpose", 1, 8);
 
   private static final KeysByName<ShowMe> TITLES =
       KeysByName.of(ShowMe.class, SubjectMsg.class, "show-*");

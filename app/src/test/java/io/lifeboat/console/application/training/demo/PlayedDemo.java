@@ -161,7 +161,7 @@ final class PlayedDemo implements AutoCloseable {
         .toList();
   }
 
-  private static boolean isFault(StepAction action) {
+  static boolean isFault(StepAction action) {
     NodeId any = NodeId.of(1);
     return switch (action) {
       case StepAction.OnNodes on -> on.verb().command(any, 0) instanceof NemesisCommand.Inject;
