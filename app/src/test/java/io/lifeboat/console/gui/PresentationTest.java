@@ -18,8 +18,11 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.SampleDemo;
+import io.lifeboat.console.application.training.demo.TalkFigures;
+import io.lifeboat.console.application.training.demo.TalkPosition;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
@@ -290,6 +293,7 @@ class PresentationTest extends GuiTest {
     awaitLeader(N1);
     startDemo(SampleDemo.failover());
     await("the first part", () -> textOf("caption-title").contains("crown"));
+    assertThat(onFx(() -> isThere("stage-new-cluster"))).isFalse();
 
     press(KeyCode.X);
 
@@ -300,6 +304,53 @@ class PresentationTest extends GuiTest {
     pressAfterPause(KeyCode.PAGE_DOWN);
     await("the card", () -> textOf("title-card-line").equals("Preparing part 1 of 6…"));
     assertThat(reopened).extracting(demo -> demo.start().part()).containsExactly(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5, 1920, 1080, true, '5,047 written, 0 lost'",
+    "9, 1920, 1080, false, '5,047 written, losses not known'",
+    "9, 1280, 640, false, '5,047 written, losses not known'"
+  })
+  void newClusterIsNamedNextToItsFiguresInEveryPart(
+      int nodes, int width, int height, boolean isChecked, String before) throws Exception {
+    cluster = new ScriptedCluster(nodes, true);
+    open(cluster, width, height);
+    awaitLeader(N1);
+    TalkFigures earlier = new TalkFigures(1, Map.of(), 5_047, 0, isChecked);
+    startDemo(BuiltInDemos.load("a-network-breaks").at(new TalkPosition(1, 0, earlier)));
+    await("the first part", () -> textOf("caption-line").contains("on a new cluster"));
+    press(KeyCode.F11);
+    await("a window", () -> !stage().isFullScreen());
+    size(width, height);
+
+    pressAfterPause(KeyCode.PAGE_DOWN);
+
+    await("the second part", () -> textOf("caption-line").contains("2 of 14"));
+    assertThat(onFx(() -> textOf("stage-new-cluster"))).contains("new cluster", before);
+    for (Language language : Language.values()) {
+      language(language);
+      awaitFrames();
+      shot("new-cluster-" + nodes + "-" + height + "-" + language);
+      assertThat(onFx(() -> Clipping.in(stage().getScene()))).as(language.name()).isEmpty();
+    }
+  }
+
+  @Test
+  void cardAnnouncesNewClusterWhileItStarts() throws Exception {
+    open(new ScriptedCluster(5, true), 1280, 640);
+    TalkFigures earlier = new TalkFigures(1, Map.of(), 5_047, 0, true);
+    // The scripted cluster elects no new leader, so the card stays.
+    Demo demo = SampleDemo.failover().at(new TalkPosition(4, 0, earlier));
+
+    onFx(
+        () -> {
+          console().window().startDemo(demo, _ -> {}, reopened::add);
+          return null;
+        });
+
+    await("the notice", () -> isThere("title-card-new-cluster"));
+    shot("new-cluster-card");
   }
 
   @Test

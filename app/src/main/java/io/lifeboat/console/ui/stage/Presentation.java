@@ -299,7 +299,7 @@ public final class Presentation {
     }
     Talk scripted = isScripted() ? talk : null;
     pictures.setInteractive(scripted == null);
-    pictures.show(shown);
+    pictures.show(shown, talk().flatMap(Talk::earlierFigures).orElse(null));
     caption.showFigure(
         scripted == null
             ? null

@@ -5,6 +5,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.demo.DemoMetrics;
 import io.lifeboat.console.application.training.demo.Measure;
 import io.lifeboat.console.application.training.demo.StagePicture;
+import io.lifeboat.console.application.training.demo.TalkFigures;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
@@ -18,6 +19,7 @@ import io.lifeboat.console.ui.pages.degradation.traffic.StreamsPicture;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
+import org.jspecify.annotations.Nullable;
 
 /** Puts one of the stage's pictures into the window, and draws it. */
 final class StagePictures {
@@ -107,7 +109,7 @@ final class StagePictures {
     traffic.get().flip(number);
   }
 
-  void show(ConsoleState state) {
+  void show(ConsoleState state, @Nullable TalkFigures earlier) {
     hasSlots = state.run().algorithm() == Algorithm.PAXOS;
     putIntoWindow(); // A command of the palette may have opened a page.
     if (picture == StagePicture.REPLICAS) {
@@ -128,7 +130,7 @@ final class StagePictures {
       slots.get().show(state);
     } else {
       host.stage().setRight(figures.get());
-      figures.get().show(DemoMetrics.of(state), state);
+      figures.get().show(DemoMetrics.of(state), earlier, state);
     }
   }
 }

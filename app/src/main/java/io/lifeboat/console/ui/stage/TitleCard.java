@@ -15,6 +15,7 @@ final class TitleCard extends VBox {
   private final I18n i18n;
   private final Label title = Labels.wrapping();
   private final Label chapters = Labels.wrapping();
+  private final Label newCluster;
   private final Label line = Labels.of("", "muted");
 
   TitleCard(I18n i18n) {
@@ -23,7 +24,9 @@ final class TitleCard extends VBox {
     title.setId("title-card-title");
     chapters.setId("title-card-chapters");
     line.setId("title-card-line");
-    getChildren().addAll(title, chapters, line);
+    newCluster = Labels.bound(i18n.bind(PresentMsg.TITLE_NEW_CLUSTER), "new-cluster");
+    newCluster.setId("title-card-new-cluster");
+    getChildren().addAll(title, chapters, newCluster, line);
     setVisible(false);
   }
 
@@ -40,6 +43,7 @@ final class TitleCard extends VBox {
         shown.stream()
             .map(each -> each.title().in(i18n.language()))
             .collect(Collectors.joining("  ·  ")));
+    Labels.setShown(newCluster, talk.hasJustChangedCluster());
     if (talk.phase() == Talk.Phase.TITLE || talk.number() == 0) {
       line.setText(i18n.text(demo.isAuto() ? PresentMsg.TITLE_AUTO : PresentMsg.TITLE_LINE));
     } else {

@@ -139,9 +139,14 @@ public final class Talk {
     return demo.start().figures().plus(presenter.figures());
   }
 
+  /** What was measured before this cluster; empty if the audience has seen no other. */
+  public Optional<TalkFigures> earlierFigures() {
+    return Optional.of(demo.start().figures()).filter(figures -> figures.clusters() > 0);
+  }
+
   /** Whether this part is the first on its cluster, after the audience has seen another one. */
   public boolean hasJustChangedCluster() {
-    return demo.start().figures().clusters() > 0 && number() == demo.start().part();
+    return earlierFigures().isPresent() && number() == Math.max(1, demo.start().part());
   }
 
   /** Whether the way back from the question leads to a new cluster. */

@@ -127,9 +127,25 @@ class TalkFlowTest {
     assertThat(second.number()).isEqualTo(3);
     assertThat(first.hasJustChangedCluster()).isFalse();
     assertThat(second.hasJustChangedCluster()).isTrue();
+    assertThat(first.earlierFigures()).isEmpty();
+    assertThat(second.earlierFigures()).map(TalkFigures::written).contains(10L);
     assertThat(second.elapsed()).hasSeconds(16);
     assertThat(second.figures().clusters()).isEqualTo(2);
     assertThat(second.figures().written()).isEqualTo(20);
+  }
+
+  @Test
+  void firstPartReportsNewClusterAfterJumpToTitle() {
+    Talk first = talk(DEMO.from(3));
+    pass(first, 9);
+    first.jumpTo(0);
+
+    Talk second = talk(reopened.getFirst());
+    second.next();
+    pass(second, 3);
+
+    assertThat(second.number()).isEqualTo(1);
+    assertThat(second.hasJustChangedCluster()).isTrue();
   }
 
   @Test
