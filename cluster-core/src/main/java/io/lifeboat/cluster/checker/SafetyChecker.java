@@ -99,6 +99,7 @@ public final class SafetyChecker {
   /** False for the frequent facts that say nothing about roles, logs or states. */
   private static boolean isEvidence(Fact fact) {
     return !(fact instanceof Fact.LeaderHeard
+        || fact instanceof Fact.ElectionTimer
         || fact instanceof Fact.Suspicions
         || fact instanceof Fact.Replication
         || fact instanceof Fact.ClientTally

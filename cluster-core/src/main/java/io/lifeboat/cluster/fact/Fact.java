@@ -383,12 +383,21 @@ public sealed interface Fact {
     }
   }
 
-  /**
-   * When a node last heard from a leader. The engine does not report its next timeout, which is a
-   * random time between one and two election timeouts.
-   */
+  /** When a node last heard from a leader. */
   @JsonTypeName("leader-heard")
   record LeaderHeard(NodeId node, NodeId leader, long term, long heardAtMicros) implements Level {}
+
+  /**
+   * A node's election timer has outlasted two heartbeats, or has ended since. etcd reports none.
+   *
+   * @param timeoutMs the time that the node drew; 0 if the timer was reset before it ran out
+   */
+  @JsonTypeName("election-timer")
+  record ElectionTimer(NodeId node, long timeoutMs, long leftMs) implements Fact {
+    public boolean ranOut() {
+      return timeoutMs > 0 && leftMs == 0;
+    }
+  }
 
   /**
    * A node has measured that its writes to disk are slow, or no longer are.

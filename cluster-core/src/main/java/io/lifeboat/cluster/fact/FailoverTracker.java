@@ -206,6 +206,7 @@ public final class FailoverTracker {
           Fact.BallotOvertaken _,
           Fact.MessageActedOn _,
           Fact.VoteRefused _,
+          Fact.ElectionTimer _,
           Fact.RecordWithheld _,
           Fact.DiskSpace _,
           Fact.DiskLatency _,

@@ -55,7 +55,7 @@ final class ClusterSampler {
     context.runningProcesses().values().forEach(NodeProcess::sample);
   }
 
-  /** The estimate of an election timer needs these reports ten times a second, even when idle. */
+  /** Election timers and their estimates need these reports ten times a second, even when idle. */
   void sampleContacts() {
     context.runningProcesses().values().forEach(NodeProcess::sampleContact);
   }

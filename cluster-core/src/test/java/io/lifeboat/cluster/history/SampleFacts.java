@@ -227,6 +227,7 @@ public final class SampleFacts {
     facts.add(new Fact.VersionsObserved(Map.of(N1, "3.5.30", N2, "3.4.23"), "3.4.0"));
     facts.add(new Fact.MaintenanceObserved(N2, Maintenance.SNAPSHOT));
     facts.add(new Fact.CommandRequested(new CommandId("c95"), new NemesisCommand.DeleteWal(N2)));
+    facts.add(new Fact.ElectionTimer(N2, 741, 480));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

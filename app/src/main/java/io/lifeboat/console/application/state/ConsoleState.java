@@ -107,10 +107,22 @@ public record ConsoleState(
     if (sameEvents && next == alarms) {
       return this;
     }
+    return with(
+        nowMicros,
+        next,
+        sameEvents ? record : new RunHistory(events, record.failovers(), record.commands()));
+  }
+
+  /** The state at a moment before the next fact, so that timers run evenly in slow motion. */
+  public ConsoleState at(long micros) {
+    return with(micros, alarms, record);
+  }
+
+  private ConsoleState with(long micros, AlarmSummary nextAlarms, RunHistory nextRecord) {
     return new ConsoleState(
         run,
         lastSequence,
-        nowMicros,
+        micros,
         nodes,
         cluster,
         service,
@@ -126,8 +138,8 @@ public record ConsoleState(
         safety,
         detection,
         degradation,
-        next,
-        sameEvents ? record : new RunHistory(events, record.failovers(), record.commands()));
+        nextAlarms,
+        nextRecord);
   }
 
   /** The alarms to show, one for each cause. A trainee must also acknowledge brief ones. */

@@ -21,13 +21,14 @@ public record ElectionsState(
     List<VoteRound> running,
     Chronicle<VoteRound> ended,
     @Nullable SplitVote splitVote,
-    Map<NodeId, LeaderContact> heard) {
+    Map<NodeId, LeaderContact> heard,
+    TimersState timers) {
 
   /** How many earlier rounds are kept. */
   public static final int ROUNDS = 128;
 
   public static final ElectionsState NONE =
-      new ElectionsState(List.of(), Chronicle.ofCapacity(ROUNDS), null, Map.of());
+      new ElectionsState(List.of(), Chronicle.ofCapacity(ROUNDS), null, Map.of(), TimersState.NONE);
 
   public ElectionsState {
     running = List.copyOf(running);
@@ -39,6 +40,22 @@ public record ElectionsState(
     public SplitVote {
       candidates = Set.copyOf(candidates);
     }
+  }
+
+  public ElectionsState withRounds(List<VoteRound> nextRunning, Chronicle<VoteRound> nextEnded) {
+    return new ElectionsState(nextRunning, nextEnded, splitVote, heard, timers);
+  }
+
+  public ElectionsState withSplitVote(@Nullable SplitVote next) {
+    return new ElectionsState(running, ended, next, heard, timers);
+  }
+
+  public ElectionsState withHeard(Map<NodeId, LeaderContact> next) {
+    return new ElectionsState(running, ended, splitVote, next, timers);
+  }
+
+  public ElectionsState with(TimersState next) {
+    return new ElectionsState(running, ended, splitVote, heard, next);
   }
 
   /** All rounds: the ended ones, oldest first, and then the running ones. */

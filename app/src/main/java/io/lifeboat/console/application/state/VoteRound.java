@@ -174,6 +174,10 @@ public record VoteRound(
     return endedAtMicros == null;
   }
 
+  public boolean endedSince(long micros) {
+    return endedAtMicros != null && endedAtMicros >= micros;
+  }
+
   /** How many votes it needs, including its own. */
   public int votesNeeded() {
     return Quorum.of(voters);

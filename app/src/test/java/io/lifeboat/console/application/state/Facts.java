@@ -103,6 +103,10 @@ public final class Facts {
     return add(new Fact.LeaderHeard(NodeId.of(node), NodeId.of(leader), term, atMicros));
   }
 
+  public Facts ranOut(int node, long timeoutMs) {
+    return add(new Fact.ElectionTimer(NodeId.of(node), timeoutMs, 0));
+  }
+
   public Facts cut(NodeId a, NodeId b) {
     return add(new Fact.LinkCut(a, b)).add(new Fact.LinkCut(b, a));
   }

@@ -5,6 +5,7 @@ import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.impl.DefaultRaftServer;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.engine.DiskMonitor;
+import io.lifeboat.cluster.engine.ElectionTimerMonitor;
 import io.lifeboat.cluster.engine.HeartbeatMonitor;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.ProcessScopedFactSink;
@@ -45,6 +46,7 @@ final class AtomixComponents {
   final ReplicaProbe probe = new ReplicaProbe();
   final HeartbeatMonitor heartbeats;
   final LeaderContactTracker leader;
+  final ElectionTimerTracker timer;
   final RoleMonitor roles;
   final ReadGate reads;
   final LeadershipTransfer transfer;
@@ -71,6 +73,8 @@ final class AtomixComponents {
     this.isOn = setup.isOn();
     this.facts = new ProcessScopedFactSink(() -> !ended, setup.facts());
     this.disk = new DiskMonitor(self, facts);
+    this.timer =
+        new ElectionTimerTracker(new ElectionTimerMonitor(self, config.heartbeatMs(), facts));
     this.votes =
         VoteGuard.open(self, directory, () -> isOn.test(SwitchName.VOTE_GUARD), disk, facts);
     this.preVotes =
@@ -97,6 +101,7 @@ final class AtomixComponents {
               log,
               acknowledged,
               disk,
+              timer,
               isOn);
       this.context = opened;
       raiseTermToLastVote();

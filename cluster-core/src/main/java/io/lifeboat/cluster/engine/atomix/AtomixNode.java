@@ -155,6 +155,7 @@ public final class AtomixNode
                 components.acknowledged.recordAppended(context.getCommitIndex());
                 components.roles.reportNewTerm();
                 components.monitor.sample();
+                components.timer.sample();
               }
             });
   }
@@ -163,6 +164,7 @@ public final class AtomixNode
   @Override
   public void sampleContact() {
     components.leader.publish();
+    components.timer.sample();
   }
 
   @Override

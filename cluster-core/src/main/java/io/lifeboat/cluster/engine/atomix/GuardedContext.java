@@ -65,6 +65,7 @@ final class GuardedContext extends RaftContext {
       LogMonitor watch,
       AcknowledgedState acknowledged,
       DiskMonitor monitor,
+      ElectionTimerTracker timer,
       Predicate<SwitchName> isOn)
       throws IOException {
     FileDigits.useAsciiByDefault();
@@ -91,7 +92,7 @@ final class GuardedContext extends RaftContext {
             new LeadershipController(self, this).asGuarded(),
             System::currentTimeMillis,
             config.electionTimeoutMs());
-    this.thread = new GuardedThread(super.getThreadContext(), clock::check);
+    this.thread = new GuardedThread(super.getThreadContext(), clock::check, timer);
     snapshots.setStateThread(getServiceManager().executor());
     super.getLogReader().close();
     this.reader = getLog().openReader(1);

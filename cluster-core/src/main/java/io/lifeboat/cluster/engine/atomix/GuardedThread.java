@@ -11,7 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * @param beforeTask runs before each task
  */
-record GuardedThread(ThreadContext thread, Runnable beforeTask) implements ThreadContext {
+record GuardedThread(ThreadContext thread, Runnable beforeTask, ElectionTimerTracker timer)
+    implements ThreadContext {
   private Runnable guarded(Runnable task) {
     return () -> {
       beforeTask.run();
@@ -26,7 +27,19 @@ record GuardedThread(ThreadContext thread, Runnable beforeTask) implements Threa
 
   @Override
   public Scheduled schedule(Duration delay, Runnable task) {
-    return thread.schedule(delay, guarded(task));
+    if (!timer.tryStart(task.getClass(), delay.toMillis())) {
+      return thread.schedule(delay, guarded(task));
+    }
+    Runnable reported =
+        () -> {
+          timer.onRanOut();
+          task.run();
+        };
+    Scheduled scheduled = thread.schedule(delay, guarded(reported));
+    return () -> {
+      scheduled.cancel();
+      timer.onCancelled();
+    };
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.DiskMonitor;
+import io.lifeboat.cluster.engine.ElectionTimerMonitor;
 import io.lifeboat.cluster.engine.Freezer;
 import io.lifeboat.cluster.engine.HeartbeatMonitor;
 import io.lifeboat.cluster.engine.LocalNodeProcess;
@@ -85,6 +86,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   private final Consumer<Throwable> whenBroken;
 
   private final long tickMicros;
+  private final ElectionTimerMonitor timer;
   private final PaxosCompactor compactor;
   private final StateTransfers transfers;
   private long ticks;
@@ -120,6 +122,7 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
             disk.memory(),
             new Random(config.seed() * 31 + self.number()));
     this.monitor = new PaxosNodeMonitor(self, node, facts, setup.leaders());
+    this.timer = new ElectionTimerMonitor(self, config.heartbeatMs(), facts);
     this.clients = new ClientHandler(node, store);
     this.compactor = new PaxosCompactor(self, disk, store);
     this.transfers = new StateTransfers(node, new TransferHost(), config.heartbeatMs());
@@ -184,7 +187,12 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   }
 
   private void tick() {
-    node.tick();
+    long timeoutMs = node.timeoutTicks() * tickMicros / 1_000;
+    if (node.tick()) {
+      timer.onRanOut(timeoutMs);
+    } else {
+      timer.onRunning(timeoutMs, node.timerTicks() * tickMicros / 1_000);
+    }
     if (++ticks % TICKS_PER_HEARTBEAT == 0) {
       transfers.tick();
     }
@@ -266,6 +274,9 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
     } catch (IOException e) {
       onDiskFailure(e);
       return;
+    }
+    if (node.timerTicks() == 0) {
+      timer.onReset();
     }
     monitor.afterStep(step);
     step.messages().forEach(each -> send(each.to(), each.message()));

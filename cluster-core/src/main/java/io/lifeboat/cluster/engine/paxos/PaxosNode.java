@@ -169,8 +169,18 @@ final class PaxosNode {
 
   // Time
 
-  /** Advances the timers by one tick. */
-  void tick() {
+  /** The election timeout that it drew. */
+  int timeoutTicks() {
+    return timeoutTicks;
+  }
+
+  /** How long its election timer has run; 0 if it has none. */
+  int timerTicks() {
+    return rejoin != null || proposer.isLeader() ? 0 : silentTicks;
+  }
+
+  /** Advances the timers by one tick, and returns whether the election timer ran out. */
+  boolean tick() {
     silentTicks++;
     // Uses ticks, not silentTicks, which every message from a busy leader resets.
     if (++ticks % timing.heartbeat() == 0) {
@@ -180,7 +190,7 @@ final class PaxosNode {
       }
     }
     if (rejoin != null) {
-      return;
+      return false;
     }
     if (proposer.isLeader()) {
       if (!proposer.tick()) {
@@ -189,9 +199,11 @@ final class PaxosNode {
     } else if (silentTicks >= timeoutTicks) {
       leader = null;
       startElection();
+      return true;
     } else if (proposer.isPreparing() && silentTicks % timing.heartbeat() == 0) {
       proposer.resendPrepare();
     }
+    return false;
   }
 
   /**

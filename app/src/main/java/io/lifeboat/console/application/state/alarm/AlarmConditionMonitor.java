@@ -268,6 +268,7 @@ record AlarmConditionMonitor(
         || fact instanceof Fact.MessageAnswered
         || fact instanceof Fact.MessageUnanswered
         || fact instanceof Fact.LeaderHeard
+        || fact instanceof Fact.ElectionTimer
         || fact instanceof Fact.ReplicaDigest
         || fact instanceof Fact.ClientOperations
         || fact instanceof Fact.HealthMeasured

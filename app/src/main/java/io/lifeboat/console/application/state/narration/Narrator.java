@@ -75,7 +75,11 @@ public final class Narrator {
     return switch (fact) {
       case Fact.HostClock f -> DeploymentEvents.describeHostChange(context, f);
       case Fact.ConnectionRefused f -> DeploymentEvents.describeRefusal(f);
-      case Fact.Level _, Fact.OutputSampled _, Fact.OperationHistory _, Fact.OperationsJudged _ ->
+      case Fact.Level _,
+          Fact.ElectionTimer _,
+          Fact.OutputSampled _,
+          Fact.OperationHistory _,
+          Fact.OperationsJudged _ ->
           null;
       case Fact.ClusterStarting f -> ProcessEvents.starting(f);
       case Fact.ClusterStopped _ -> ProcessEvents.stopped();

@@ -11,7 +11,6 @@ import io.lifeboat.console.application.state.LeaderContact;
 import io.lifeboat.console.application.state.VoteRound;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,7 @@ final class ElectionsReducer {
     ElectionsState ended = endRound(before, f.from(), false, at);
     List<VoteRound> running = new ArrayList<>(ended.running());
     running.add(VoteRound.start(f.from(), f.message(), f.term(), voters, f.to(), at));
-    return new ElectionsState(running, ended.ended(), ended.splitVote(), ended.heard());
+    return ended.withRounds(running, ended.ended());
   }
 
   static ElectionsState onResponse(ElectionsState before, Fact.MessageAnswered f) {
@@ -51,8 +50,7 @@ final class ElectionsReducer {
       VoteRound round = ended.get(i);
       if (round.candidate().equals(f.from()) && round.hasRequested(f.message(), f.term(), f.to())) {
         VoteRound next = round.withLateResponse(f.to(), f.granted());
-        return new ElectionsState(
-            before.running(), ended.with(i, next), before.splitVote(), before.heard());
+        return before.withRounds(before.running(), ended.with(i, next));
       }
     }
     return before;
@@ -71,11 +69,7 @@ final class ElectionsReducer {
     }
     List<VoteRound> running = new ArrayList<>(before.running());
     running.removeIf(each -> each.candidate().equals(node));
-    return new ElectionsState(
-        running,
-        before.ended().plus(round.withResult(at, won)),
-        before.splitVote(),
-        before.heard());
+    return before.withRounds(running, before.ended().plus(round.withResult(at, won)));
   }
 
   private static ElectionsState updateRound(
@@ -86,31 +80,25 @@ final class ElectionsReducer {
     List<VoteRound> running = new ArrayList<>(before.running());
     running.replaceAll(
         each -> each.candidate().equals(round.candidate()) ? change.apply(each) : each);
-    return new ElectionsState(running, before.ended(), before.splitVote(), before.heard());
+    return before.withRounds(running, before.ended());
   }
 
   static ElectionsState onHeartbeat(ElectionsState before, Fact.LeaderHeard f) {
-    Map<NodeId, LeaderContact> heard =
-        NodeMap.copyOf(before.heard())
-            .with(f.node(), new LeaderContact(f.leader(), f.heardAtMicros()));
-    return new ElectionsState(before.running(), before.ended(), before.splitVote(), heard);
+    LeaderContact contact = new LeaderContact(f.leader(), f.heardAtMicros());
+    return before.withHeard(NodeMap.copyOf(before.heard()).with(f.node(), contact));
   }
 
-  /** Earlier heartbeats do not count after a start or stop. */
+  /** Earlier heartbeats and timers do not count after a start, a stop or a win. */
   static ElectionsState clearHeartbeat(ElectionsState before, NodeId node) {
-    if (!before.heard().containsKey(node)) {
-      return before;
-    }
-    Map<NodeId, LeaderContact> heard = NodeMap.copyOf(before.heard()).without(node);
-    return new ElectionsState(before.running(), before.ended(), before.splitVote(), heard);
+    return before
+        .withHeard(NodeMap.copyOf(before.heard()).without(node))
+        .with(before.timers().without(node));
   }
 
   /** Records that this term has a leader, so its vote was not split. */
   static ElectionsState onLeaderElected(ElectionsState before, long term) {
     SplitVote split = before.splitVote();
-    return split != null && split.term() == term
-        ? new ElectionsState(before.running(), before.ended(), null, before.heard())
-        : before;
+    return split != null && split.term() == term ? before.withSplitVote(null) : before;
   }
 
   /** Checks whether a term after the last one with a leader has a split vote. */
@@ -130,9 +118,7 @@ final class ElectionsReducer {
         }
       }
     }
-    return split == null
-        ? before
-        : new ElectionsState(before.running(), before.ended(), split, before.heard());
+    return split == null ? before : before.withSplitVote(split);
   }
 
   /** The rounds of votes in later terms, the latest first. */

@@ -28,8 +28,10 @@ record FactRouter(StateBuilder builder) {
     // The cases are tested in order, so the frequent ones come first.
     switch (record.fact()) {
       case Fact.NodeLevels f -> RaftReducer.onNodeLevels(builder, f);
-      case Fact.LeaderHeard f ->
-          builder.elections = ElectionsReducer.onHeartbeat(builder.elections, f);
+      case Fact.LeaderHeard f -> {
+        builder.elections = ElectionsReducer.onHeartbeat(builder.elections, f);
+        new TimersReducer(builder).onLeaderHeard();
+      }
       case Fact.ReplicaDigest f -> {
         builder.digests = builder.digests.plus(f.node(), f.index(), f.digest(), builder.at);
         builder.digestsChanged = true;
@@ -55,6 +57,7 @@ record FactRouter(StateBuilder builder) {
         }
         VotesReducer.onMessageSent(builder, f);
       }
+      case Fact.ElectionTimer f -> new TimersReducer(builder).onTimer(f);
       case Fact.MessageAnswered f -> VotesReducer.onResponse(builder, f);
       case Fact.ClusterStarting f -> NodeLifecycleReducer.onClusterStarting(builder, f);
       case Fact.ClusterStopped _ -> NodeLifecycleReducer.onClusterStopped(builder);

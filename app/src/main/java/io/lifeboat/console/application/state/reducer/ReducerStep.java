@@ -137,6 +137,7 @@ final class ReducerStep {
     return !(fact instanceof Fact.Level
         || fact instanceof Fact.OperationHistory
         || fact instanceof Fact.OperationsJudged
+        || fact instanceof Fact.ElectionTimer
         || fact instanceof Fact.MessageSent
         || fact instanceof Fact.MessageAnswered
         || fact instanceof Fact.MessageUnanswered);

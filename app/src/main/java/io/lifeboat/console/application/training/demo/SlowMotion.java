@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
  * A moment of a failover in slow motion. It stands still at first, so that the audience can read
@@ -30,6 +31,9 @@ public final class SlowMotion {
   /** The share of the playing time that goes to the steps of the election, in equal parts. */
   private static final double STEPS_SHARE = 0.6;
 
+  /** The wait for the first timer counts as this many steps, so that the timers can be read. */
+  private static final int TIMER_STEPS = 16;
+
   /** Messages must still be seen to move. */
   private static final double SLOWEST_PACE = 0.1;
 
@@ -44,6 +48,11 @@ public final class SlowMotion {
     long end = Math.clamp(to, start, segment.endMicros());
     TreeSet<Long> all = new TreeSet<>(List.of(start, end));
     all.addAll(new TreeSet<>(segment.times(SlowMotion::isStep)).subSet(start, end));
+    Long timed = new TreeSet<>(segment.times(Fact.ElectionTimer.class::isInstance)).ceiling(start);
+    if (timed != null && timed < end) {
+      long wait = all.tailSet(timed).first() - timed;
+      LongStream.range(0, TIMER_STEPS).forEach(i -> all.add(timed + wait * i / TIMER_STEPS));
+    }
     stops = List.copyOf(all);
   }
 
@@ -125,11 +134,12 @@ public final class SlowMotion {
       long gap = stops.get(i) - stops.get(i - 1);
       double share = STEPS_SHARE / (stops.size() - 1) + (1 - STEPS_SHARE) * gap / lengthMicros();
       if (left < share) {
-        return segment.stateAt(stops.get(i - 1) + (long) (gap * left / share));
+        long at = stops.get(i - 1) + (long) (gap * left / share);
+        return segment.stateAt(at).at(at);
       }
       left -= share;
     }
-    return segment.stateAt(stops.getLast());
+    return segment.stateAt(stops.getLast()).at(stops.getLast());
   }
 
   private long lengthMicros() {

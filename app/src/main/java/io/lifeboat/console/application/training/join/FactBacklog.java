@@ -13,6 +13,9 @@ final class FactBacklog {
   private long dropped;
 
   void add(FactRecord record) {
+    if (record.fact() instanceof Fact.ElectionTimer) {
+      return; // all would fill the backlog, and the latest alone would name the wrong first one
+    }
     Object subject =
         switch (record.fact()) {
           case Fact.NodeScrubbed f -> List.of(Fact.NodeScrubbed.class, f.node());

@@ -4,12 +4,15 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.TimersState;
 import io.lifeboat.console.application.state.VoteRound;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.Labels;
-import io.lifeboat.console.ui.kit.control.TimerEstimate;
 import io.lifeboat.console.ui.kit.control.VoteTally;
+import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import io.lifeboat.console.ui.kit.i18n.LogMsg;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,53 +25,58 @@ import javafx.scene.Group;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.shape.Arc;
-import javafx.scene.shape.ArcType;
 import javafx.scene.shape.Line;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Draws an estimated election timer around a follower that hears no leader, and the votes next to a
- * candidate. Votes stay for a few seconds after the round.
+ * Draws the election timer around a node that hears no leader, the votes next to a candidate, and
+ * why the winner won. Votes stay for a few seconds after the round.
  */
 final class ElectionLayer extends Group {
-  /** Heartbeats and reports alone make up less than this part of an election timeout. */
-  private static final double SILENCE = 0.65;
+  /** From this election timeout on, the time that is left can be read without slow motion. */
+  private static final int READABLE_MS = 2_000;
 
-  private static final int REPORT_MS = 250;
-  private static final int STEPS = 36;
+  private static final long SUMMARY_MICROS = 30_000_000;
   private static final long REMEMBERED_MICROS = 3_000_000;
   private static final List<Function<VoteRound, Text>> TALLY_FORMS =
       List.of(VoteTally::shortSummary, VoteTally::count, VoteTally::sign);
 
   private final I18n i18n;
+  private final Display display;
   private Scene shown = Scene.NOTHING;
   private RingLayout layout = RingLayout.EMPTY;
   private SplitLayout target = SplitLayout.EMPTY;
   private Bounds area = new BoundingBox(0, 0, 0, 0);
   private List<Bounds> taken = List.of();
 
-  /** A timer's progress in discrete steps. */
-  record Timer(NodeId node, int step, boolean mayFire) {}
-
   /** The content to draw. */
-  record Scene(List<Timer> timers, List<VoteRound> rounds) {
-    static final Scene NOTHING = new Scene(List.of(), List.of());
+  record Scene(
+      List<TimerArc> timers, boolean hasNotes, List<VoteRound> rounds, @Nullable Text summary) {
+    static final Scene NOTHING = new Scene(List.of(), false, List.of(), null);
 
-    static Scene of(ConsoleState state, boolean showsPreVotes) {
-      // With a long timeout, two missed heartbeats are a silence long before it runs out.
-      double silence =
-          Math.min(SILENCE, (2.0 * state.heartbeatMs() + REPORT_MS) / state.electionTimeoutMs());
-      List<Timer> timers = new ArrayList<>();
-      for (ObservedNode node : state.nodes()) {
-        TimerEstimate.of(node, state.elections(), state.electionTimeoutMs(), state.nowMicros())
-            .filter(timer -> timer.timeouts() >= silence)
-            .map(t -> new Timer(node.node(), (int) Math.round(t.fraction() * STEPS), t.mayFire()))
-            .ifPresent(timers::add);
-      }
+    static Scene of(ConsoleState state, boolean showsPreVotes, boolean isLive) {
       return new Scene(
-          List.copyOf(timers),
+          state.nodes().stream().flatMap(node -> TimerArc.of(node, state).stream()).toList(),
+          !isLive || state.electionTimeoutMs() >= READABLE_MS,
           rounds(state).stream()
               .filter(each -> showsPreVotes || !VoteTally.isPreVote(each))
-              .toList());
+              .toList(),
+          summary(state));
+    }
+
+    /** Whose timer ran out first in the election in progress, or why the leader has just won. */
+    private static @Nullable Text summary(ConsoleState state) {
+      TimersState timers = state.elections().timers();
+      long since = state.nowMicros() - SUMMARY_MICROS;
+      if (state.service().leader() != null) {
+        TimersState.Outcome outcome = timers.outcome();
+        return outcome != null && outcome.atMicros() > since ? outcome.reason() : null;
+      }
+      return timers.race().stream()
+          .findFirst()
+          .filter(first -> first.dueMicros() > since)
+          .map(first -> Text.of(FactsMsg.RACE_OPEN, first.node(), first.timeoutMs()))
+          .orElse(null);
     }
 
     /** The latest round of each node that asks, or asked a moment ago and still runs. */
@@ -76,47 +84,37 @@ final class ElectionLayer extends Group {
       List<VoteRound> rounds = new ArrayList<>();
       for (ObservedNode node : state.nodes()) {
         VoteRound running = state.elections().roundOf(node.node());
-        Optional.ofNullable(running)
-            .filter(_ -> node.status() != NodeStatus.FROZEN)
-            .or(() -> lastRoundOf(node.node(), state).filter(round -> node.canParticipate()))
-            .ifPresent(rounds::add);
+        VoteRound last = state.elections().lastRoundOf(node.node());
+        if (running != null && node.status() != NodeStatus.FROZEN) {
+          rounds.add(running);
+        } else if (last != null
+            && node.canParticipate()
+            && last.endedSince(state.nowMicros() - REMEMBERED_MICROS)) {
+          rounds.add(last);
+        }
       }
       return List.copyOf(rounds);
     }
-
-    private static Optional<VoteRound> lastRoundOf(NodeId node, ConsoleState state) {
-      List<VoteRound> ended = state.elections().ended();
-      for (int i = ended.size() - 1; i >= 0; i--) {
-        VoteRound round = ended.get(i);
-        Long at = round.endedAtMicros();
-        if (at == null || state.nowMicros() - at > REMEMBERED_MICROS) {
-          return Optional.empty();
-        }
-        if (round.candidate().equals(node)) {
-          return Optional.of(round);
-        }
-      }
-      return Optional.empty();
-    }
   }
 
-  ElectionLayer(I18n i18n) {
+  ElectionLayer(I18n i18n, Display display) {
+    this.display = display;
     this.i18n = i18n;
     setManaged(false);
   }
 
   /** Draws this state; does nothing when nothing changed. */
   void show(ConsoleState state, boolean showsPreVotes) {
-    Scene next = Scene.of(state, showsPreVotes);
+    Scene next = Scene.of(state, showsPreVotes, display.isLive());
     if (!next.equals(shown)) {
       shown = next;
       draw();
     }
   }
 
-  /** Whether a timer is visible, in which case the legend calls it an estimate. */
-  boolean hasTimers() {
-    return !shown.timers().isEmpty();
+  /** Whether an estimated timer is visible, which the legend must say. */
+  boolean hasEstimates() {
+    return shown.timers().stream().anyMatch(timer -> timer.leftMs() == null);
   }
 
   /**
@@ -143,46 +141,68 @@ final class ElectionLayer extends Group {
   /** Draws it again, in another language or look. */
   void draw() {
     getChildren().clear();
-    for (Timer timer : shown.timers()) {
+    LabelPlacer space = new LabelPlacer(target, area, taken);
+    if (shown.summary() != null) {
+      drawSummary(shown.summary(), space);
+    }
+    for (TimerArc timer : shown.timers()) {
       if (layout.hasPosition(timer.node())) {
-        draw(timer);
+        draw(timer, space);
       }
     }
     drawTallies(
-        shown.rounds().stream().filter(round -> layout.hasPosition(round.candidate())).toList());
+        shown.rounds().stream().filter(round -> layout.hasPosition(round.candidate())).toList(),
+        space.taken());
   }
 
-  private void draw(Timer timer) {
-    double x = layout.x(timer.node());
-    double y = layout.y(timer.node());
+  /** Puts it into the upper right corner, or as near as there is room. */
+  private void drawSummary(Text text, LabelPlacer space) {
+    Label label = add(Labels.of(i18n.text(text), "election-summary"), "election-summary");
+    double left = Math.rint(area.getMaxX() - label.getWidth() - 12);
+    Bounds corner = new BoundingBox(left, 10, label.getWidth(), label.getHeight());
+    place(label, space.reserveNear(corner), Point2D.ZERO, space);
+  }
+
+  private void draw(TimerArc timer, LabelPlacer space) {
+    NodeId node = timer.node();
     double r = layout.mark() * 0.62;
-    Arc track = new Arc(x, y, r, r, 0, 360);
+    addArc(node, r, 360, "timer-track");
+    String style = timer.isDue() ? "timer-due" : "timer-spent";
+    addArc(node, r, timer.degrees(), style).setId("timer-" + node);
+    if (timer.leftMs() == null) {
+      Line oneTimeout =
+          new Line(layout.x(node), layout.y(node) + r - 3, layout.x(node), layout.y(node) + r + 4);
+      oneTimeout.getStyleClass().add("timer-track");
+      oneTimeout.setMouseTransparent(true);
+      getChildren().add(oneTimeout);
+    } else if (shown.hasNotes()) {
+      Text text = Text.of(timer.isDue() ? LogMsg.TIMER_RAN_OUT : LogMsg.TIMER_LEFT, timer.leftMs());
+      Label label = add(Labels.line(i18n.text(text), style + "-note"), "timer-note-" + node);
+      List<Dimension2D> sizes = List.of(new Dimension2D(label.getWidth(), label.getHeight()));
+      Dimension2D reach = new Dimension2D(r + 7, r + 7);
+      place(label, space.reserveNote(target.ring().place(node), reach, sizes), lag(node), space);
+    }
+  }
+
+  private Arc addArc(NodeId node, double r, long degrees, String style) {
+    Arc arc = new Arc(layout.x(node), layout.y(node), r, r, 90, -degrees);
     // The first frame may come before the styles.
-    track.setFill(null);
-    track.setMouseTransparent(true);
-    track.setType(ArcType.OPEN);
-    track.getStyleClass().add("timer-track");
-    Arc spent = new Arc(x, y, r, r, 90, -360.0 * timer.step() / STEPS);
-    spent.setMouseTransparent(true);
-    spent.setFill(null);
-    spent.setType(ArcType.OPEN);
-    spent.setId("timer-" + timer.node());
-    spent.getStyleClass().add(timer.mayFire() ? "timer-may-fire" : "timer-spent");
-    Line tick = new Line(x, y + r - 3, x, y + r + 4);
-    tick.setMouseTransparent(true);
-    tick.getStyleClass().add("timer-track");
-    getChildren().addAll(track, spent, tick);
+    arc.setFill(null);
+    arc.setMouseTransparent(true);
+    arc.getStyleClass().add(style);
+    getChildren().add(arc);
+    return arc;
   }
 
   /**
    * Uses the longest form in which all labels fit. In the shortest, those without room are left
    * out: the dots below the candidate's mark show the same votes.
    */
-  private void drawTallies(List<VoteRound> rounds) {
+  private void drawTallies(List<VoteRound> rounds, List<Bounds> occupied) {
     List<Label> placed = List.of();
     for (Function<VoteRound, Text> form : TALLY_FORMS) {
       getChildren().removeAll(placed);
-      placed = addFittingLabels(rounds, form);
+      placed = addFittingLabels(rounds, form, new LabelPlacer(target, area, occupied));
       if (placed.size() == rounds.size()) {
         return;
       }
@@ -190,36 +210,48 @@ final class ElectionLayer extends Group {
   }
 
   /** Adds a label for each round that has room for one, and returns these labels. */
-  private List<Label> addFittingLabels(List<VoteRound> rounds, Function<VoteRound, Text> text) {
-    LabelPlacer space = new LabelPlacer(target, area, taken);
+  private List<Label> addFittingLabels(
+      List<VoteRound> rounds, Function<VoteRound, Text> text, LabelPlacer space) {
     List<Label> placed = new ArrayList<>();
     for (VoteRound round : rounds) {
       Label label = tallyLabel(round, text.apply(round));
       NodeId node = round.candidate();
-      Point2D lag = layout.point(node).subtract(target.ring().point(node));
-      space
-          .reserveTally(node, new Dimension2D(label.getWidth(), label.getHeight()))
-          .ifPresentOrElse(
-              place -> {
-                Point2D corner = space.cornerAfterShift(place, lag);
-                label.relocate(corner.getX(), corner.getY());
-                placed.add(label);
-              },
-              () -> getChildren().remove(label));
+      Dimension2D size = new Dimension2D(label.getWidth(), label.getHeight());
+      if (place(label, space.reserveTally(node, size), lag(node), space)) {
+        placed.add(label);
+      }
     }
     return placed;
   }
 
   private Label tallyLabel(VoteRound round, Text text) {
-    Label label = Labels.line(i18n.text(text), "vote-tally");
-    label.setId("tally-" + round.candidate());
+    Label label = add(Labels.line(i18n.text(text), "vote-tally"), "tally-" + round.candidate());
     String all =
         i18n.text(VoteTally.headline(round)) + "\n" + i18n.text(VoteTally.shortSummary(round));
     label.setAccessibleText(all);
     label.setTooltip(new Tooltip(all));
+    return label;
+  }
+
+  private Label add(Label label, String id) {
+    label.setId(id);
     getChildren().add(label);
     label.applyCss();
     label.autosize();
     return label;
+  }
+
+  /** Moves a label to its place, or removes it if it has none. */
+  private boolean place(Label label, Optional<Bounds> place, Point2D lag, LabelPlacer space) {
+    place
+        .map(box -> space.cornerAfterShift(box, lag))
+        .ifPresentOrElse(
+            corner -> label.relocate(corner.getX(), corner.getY()),
+            () -> getChildren().remove(label));
+    return place.isPresent();
+  }
+
+  private Point2D lag(NodeId node) {
+    return layout.point(node).subtract(target.ring().point(node));
   }
 }

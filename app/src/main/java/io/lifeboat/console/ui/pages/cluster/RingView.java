@@ -106,7 +106,7 @@ public final class RingView extends Region {
     this.hover = new LinkHover(i18n, display::shown);
     this.menus = new RingMenus(context);
     this.gauge = new ClientGauge(i18n);
-    this.electionLayer = new ElectionLayer(i18n);
+    this.electionLayer = new ElectionLayer(i18n, display);
     sideLayer = new SideLayer("side", i18n);
     previewedSideLayer = new SideLayer("previewed-side", i18n);
     setId("overview");
@@ -454,7 +454,7 @@ public final class RingView extends Region {
     }
     String text =
         i18n.text(
-            electionLayer.hasTimers()
+            electionLayer.hasEstimates()
                 ? Text.of(LogMsg.TIMER_ESTIMATE)
                 : model.caption(display.showsDetails().get(), resting));
     // Moves the legend aside for long labels, but not for a change of one digit.

@@ -147,6 +147,7 @@ class NarrativeTest {
     facts.add(new Fact.VersionsObserved(Map.of(N1, "3.4.23", N2, "3.4.23"), "3.4.0"));
     facts.add(new Fact.VersionsObserved(Map.of(N1, "3.5.30", N2, "3.4.23"), "3.4.0"));
     facts.add(new Fact.VersionsObserved(Map.of(N1, "3.5.30", N2, "3.5.30"), "3.5.0"));
+    facts.add(new Fact.ElectionTimer(N2, 0, 0));
     return facts;
   }
 
@@ -428,6 +429,7 @@ class NarrativeTest {
         List.of(
             new Fact.NodeLevels(N1, 1, N1, 1, 1, 1),
             new Fact.Traffic(1_000, List.of()),
+            new Fact.ElectionTimer(N2, 700, 0),
             new Fact.MessageSent(N1, N2, MessageKind.HEARTBEAT, 1),
             new Fact.MessageAnswered(N1, N2, MessageKind.APPEND, 1, true),
             new Fact.MessageUnanswered(N1, N2, MessageKind.CLIENT, 1));

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.RecentFactsFixture;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -44,6 +45,29 @@ class SlowMotionTest {
     assertThat(framesOfEachPicture.values().stream().filter(frames -> frames >= 5))
         .hasSizeGreaterThanOrEqualTo(6);
     assertThat(votes.stateAt(2 * PLAY_MICROS).service().leader()).isEqualTo(NodeId.of(2));
+  }
+
+  @Test
+  void timersRunEvenlyAndLongEnoughToRead() {
+    Facts facts = Facts.healthy(5).killed(1).pause(250);
+    facts.add(new Fact.ElectionTimer(NodeId.of(2), 550, 300)).pause(300).ranOut(2, 550);
+    for (int voter = 3; voter <= 5; voter++) {
+      facts.asks(2, voter, MessageKind.VOTE, 2).answers(2, voter, MessageKind.VOTE, 2, true);
+    }
+    SlowMotion election = motion(Demo.ReplayPoint.ELECTION, facts.ready(2, 2));
+
+    List<Long> leftInEachFrame =
+        LongStream.iterate(0, ran -> !election.isOver(ran), ran -> ran + FRAME_MICROS)
+            .mapToObj(election::stateAt)
+            .flatMap(
+                state ->
+                    state.elections().timers().byNode().values().stream()
+                        .map(timer -> timer.leftMs(state.nowMicros())))
+            .filter(left -> left > 0)
+            .toList();
+
+    assertThat(leftInEachFrame).doesNotHaveDuplicates();
+    assertThat(leftInEachFrame.size() * FRAME_MICROS).isGreaterThan(PLAY_MICROS / 2);
   }
 
   @Test

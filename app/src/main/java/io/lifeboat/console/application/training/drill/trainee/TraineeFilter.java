@@ -159,6 +159,7 @@ public record TraineeFilter(
       case Fact.LogEntries f -> unlessFrozen(f.node(), f);
       case Fact.Replication f -> unlessFrozen(f.leader(), f);
       case Fact.LeaderHeard f -> unlessFrozen(f.node(), f);
+      case Fact.ElectionTimer f -> unlessFrozen(f.node(), f);
       case Fact.VoteRefused f -> unlessFrozen(f.node(), f);
       case Fact.DiskLatency f -> f;
       case Fact.DiskSpace f -> f;

@@ -77,6 +77,7 @@ class TraineeFilterTest {
         .tell(new Fact.NodeFrozen(N2), freeze)
         .done(freeze, Outcome.Ok.PLAIN)
         .tell(new Fact.NodeLevels(N2, 9, N1, 9, 9, 9))
+        .tell(new Fact.ElectionTimer(N2, 700, 0))
         .tell(new Fact.MessageSent(N2, N1, MessageKind.POLL, 9))
         .tell(
             new Fact.Traffic(
@@ -92,6 +93,7 @@ class TraineeFilterTest {
 
     assertThat(picture.node(N2).orElseThrow().status()).isEqualTo(NodeStatus.RUNNING);
     assertThat(picture.node(N2).orElseThrow().term()).isLessThan(9);
+    assertThat(picture.elections().timers().byNode()).isEmpty();
     assertThat(picture.ledger().active()).isEmpty();
     assertThat(picture.traffic().links()).extracting(LinkTraffic::from).containsExactly(N1);
     assertThat(picture.detection().suspicions()).extracting(LinkSuspicion::by).containsExactly(N1);

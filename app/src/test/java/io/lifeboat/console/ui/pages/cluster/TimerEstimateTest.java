@@ -1,9 +1,11 @@
-package io.lifeboat.console.ui.kit.control;
+package io.lifeboat.console.ui.pages.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import java.util.Optional;
@@ -15,17 +17,20 @@ class TimerEstimateTest {
   private static final Offset<Double> NEAR = Offset.offset(0.02);
 
   /** After so many milliseconds in which nothing was told. */
-  private static Optional<TimerEstimate> after(Facts facts, int node, long ms) {
+  private static Optional<Double> after(Facts facts, int node, long ms) {
     ConsoleState state = facts.state();
-    return TimerEstimate.of(
-        state.node(NodeId.of(node)).orElseThrow(),
-        state.elections(),
-        state.electionTimeoutMs(),
-        state.nowMicros() + ms * 1_000);
+    return TimerEstimate.timeouts(
+        state.node(NodeId.of(node)).orElseThrow(), state.at(state.nowMicros() + ms * 1_000));
   }
 
   private static double timeouts(Facts facts, int node, long ms) {
-    return after(facts, node, ms).orElseThrow().timeouts();
+    return after(facts, node, ms).orElseThrow();
+  }
+
+  private static TimerArc arc(Facts facts, long ms) {
+    ConsoleState state = facts.state();
+    return TimerArc.of(state.nodes().get(1), state.at(state.nowMicros() + ms * 1_000))
+        .orElseThrow();
   }
 
   @Test
@@ -33,9 +38,9 @@ class TimerEstimateTest {
     Facts facts = Facts.healthy(3).heard(2, 1, 1);
 
     assertThat(timeouts(facts, 2, 100)).isEqualTo(0.2, NEAR);
-    assertThat(after(facts, 2, 400).orElseThrow().mayFire()).isFalse();
-    assertThat(after(facts, 2, 600).orElseThrow().mayFire()).isTrue();
-    assertThat(after(facts, 2, 500).orElseThrow().fraction()).isEqualTo(0.5, NEAR);
+    assertThat(arc(facts, 400).isDue()).isFalse();
+    assertThat(arc(facts, 600).isDue()).isTrue();
+    assertThat(arc(facts, 500).degrees() / 360.0).isEqualTo(0.5, NEAR);
   }
 
   @Test
@@ -51,7 +56,7 @@ class TimerEstimateTest {
   void capsAtTwoTimeoutsAndDropsStaleEstimate() {
     Facts facts = Facts.healthy(3).heard(2, 1, 1);
 
-    assertThat(timeouts(facts, 2, 1_300)).isEqualTo(TimerEstimate.LONGEST);
+    assertThat(timeouts(facts, 2, 1_300)).isEqualTo(2);
     assertThat(after(facts, 2, 60_000)).isEmpty();
   }
 
@@ -78,12 +83,11 @@ class TimerEstimateTest {
 
   @Test
   void noEstimateWithoutElectionTimeout() {
-    Facts facts = Facts.healthy(3).heard(2, 1, 1);
-    ConsoleState state = facts.state();
+    Facts facts = new Facts().add(new Fact.NodeStarting(NodeId.of(2)));
+    facts.add(new Fact.RoleChanged(NodeId.of(2), Role.FOLLOWER, 1));
+    facts.add(new Fact.NodeStarted(NodeId.of(2), 1, 0)).heard(2, 1, 1);
 
-    assertThat(
-            TimerEstimate.of(
-                state.node(NodeId.of(2)).orElseThrow(), state.elections(), 0, state.nowMicros()))
-        .isEmpty();
+    assertThat(facts.state().electionTimeoutMs()).isZero();
+    assertThat(after(facts, 2, 0)).isEmpty();
   }
 }

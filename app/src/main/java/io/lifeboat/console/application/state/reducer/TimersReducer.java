@@ -1,0 +1,109 @@
+package io.lifeboat.console.application.state.reducer;
+
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.MessageKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.console.application.state.ElectionsState.SplitVote;
+import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.TimersState;
+import io.lifeboat.console.application.state.TimersState.Outcome;
+import io.lifeboat.console.application.state.TimersState.Timer;
+import io.lifeboat.console.application.state.VoteRound;
+import io.lifeboat.console.application.text.FactsMsg;
+import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Updates the election timers, and explains by them why a leader won. */
+record TimersReducer(StateBuilder builder) {
+  void onTimer(Fact.ElectionTimer f) {
+    TimersState was = builder.elections.timers();
+    Timer timer = new Timer(f.node(), f.timeoutMs(), builder.at + f.leftMs() * 1_000, f.ranOut());
+    List<Timer> race = new ArrayList<>(was.race());
+    // The first election of a run is no change of leader.
+    if (f.ranOut()
+        && builder.cluster.highestWonTerm() > 0
+        && race.stream().noneMatch(each -> each.node().equals(f.node()))) {
+      race.add(timer);
+    }
+    TimersState next =
+        new TimersState(true, was.byNode().with(f.node(), timer), List.copyOf(race), was.outcome());
+    builder.elections = builder.elections.with(f.timeoutMs() > 0 ? next : next.without(f.node()));
+  }
+
+  /** A timer that ran out while a majority still followed a leader decides nothing. */
+  void onLeaderHeard() {
+    TimersState was = builder.elections.timers();
+    if (!was.race().isEmpty()) {
+      List<Timer> race = was.race().stream().filter(timer -> !isOutlived(timer)).toList();
+      builder.elections =
+          builder.elections.with(new TimersState(true, was.byNode(), race, was.outcome()));
+    }
+  }
+
+  private boolean isOutlived(Timer timer) {
+    long followers =
+        builder.elections.heard().values().stream()
+            .filter(heard -> heard.heardAtMicros() > timer.dueMicros())
+            .count();
+    return followers + 1 >= builder.cluster.topology().quorum();
+  }
+
+  /** Explains it at once, because afterwards logs catch up. */
+  void onLeaderElected(NodeId leader) {
+    TimersState was = builder.elections.timers();
+    Outcome outcome =
+        was.race().stream()
+            .filter(timer -> timer.node().equals(leader))
+            .findFirst()
+            .map(winner -> new Outcome(explain(was.race().getFirst(), winner), builder.at))
+            .orElse(null);
+    builder.elections =
+        builder.elections.with(
+            new TimersState(was.areReported(), was.byNode(), List.of(), outcome));
+  }
+
+  private Text explain(Timer first, Timer winner) {
+    List<VoteRound> lost =
+        builder.elections.rounds().stream()
+            .filter(round -> round.candidate().equals(first.node()))
+            .filter(round -> round.sinceMicros() >= first.dueMicros())
+            .filter(round -> !round.won() && !round.hasMajority())
+            .toList();
+    if (first.equals(winner) && lost.isEmpty()) {
+      int least = builder.run.electionTimeoutMs();
+      return Text.of(FactsMsg.RACE_WON, first.node(), first.timeoutMs(), least, 2 * least);
+    }
+    long lagMs = Math.max(0, winner.dueMicros() - first.dueMicros()) / 1_000;
+    boolean isClose = !first.equals(winner) && lagMs < builder.run.heartbeatMs() / 2;
+    FactsMsg result = first.equals(winner) ? FactsMsg.RACE_WON_LATER : FactsMsg.RACE_LOST;
+    Text setback = Text.of(setback(first.node(), lost, isClose));
+    return Text.of(result, first.node(), first.timeoutMs(), setback, winner.node(), lagMs);
+  }
+
+  private FactsMsg setback(NodeId node, List<VoteRound> lost, boolean isClose) {
+    Topology topology = builder.cluster.topology();
+    SplitVote split = builder.elections.splitVote();
+    if (!builder.nodes.find(node).map(ObservedNode::canParticipate).orElse(false)) {
+      return FactsMsg.RACE_FAILED;
+    } else if (topology.isPartlyCut(node) && !topology.canReachQuorum(node)) {
+      return FactsMsg.RACE_CUT_OFF;
+    } else if (builder.run.algorithm() == Algorithm.RAFT
+        && lost.stream()
+            .flatMap(round -> round.refused().stream())
+            .anyMatch(voter -> lastLogIndex(voter) > lastLogIndex(node))) {
+      return FactsMsg.RACE_LOG_BEHIND;
+    } else if (split != null
+        && lost.stream()
+            .anyMatch(round -> round.kind() == MessageKind.VOTE && round.term() == split.term())) {
+      return FactsMsg.RACE_SPLIT_VOTE;
+    }
+    return isClose ? FactsMsg.RACE_RIVAL : FactsMsg.RACE_NO_MAJORITY;
+  }
+
+  private long lastLogIndex(NodeId node) {
+    return builder.nodes.find(node).map(ObservedNode::lastLogIndex).orElse(0L);
+  }
+}
