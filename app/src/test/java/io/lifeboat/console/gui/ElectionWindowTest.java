@@ -3,7 +3,9 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.text.Language;
@@ -47,6 +49,23 @@ class ElectionWindowTest extends GuiTest {
     press(KeyCode.R);
     await("a timer that ran out", () -> hasNote(".timer-due-note"));
     shot("election-stage-ran-out-zh");
+  }
+
+  @Test
+  void runWithoutReportedTimersMarksArcsAsEstimates() throws Exception {
+    ScriptedCluster cluster = new ScriptedCluster(3, true);
+    open(cluster, 1280, 640);
+    awaitLeader(NodeId.of(1));
+    cluster.calm(1);
+    cluster.tell(new Fact.NodeKilled(NodeId.of(1)));
+    await("the kill", () -> state().service().leader() == null);
+    cluster.tell(
+        new Fact.LeaderHeard(NodeId.of(2), NodeId.of(1), 1, state().nowMicros() - 600_000));
+
+    await("the arc", () -> isThere("timer-n2") && textOf("overview-caption").contains("estimated"));
+    shot("election-estimate-en");
+    press(KeyCode.SHORTCUT, KeyCode.P);
+    await("the mark on the stage", () -> textOf("election-summary").contains("estimated"));
   }
 
   private void killLeader(EngineKind engine, int nodes) throws Exception {

@@ -388,7 +388,7 @@ public sealed interface Fact {
   record LeaderHeard(NodeId node, NodeId leader, long term, long heardAtMicros) implements Level {}
 
   /**
-   * A node's election timer has outlasted two heartbeats, or has ended since. etcd reports none.
+   * A node's election timer has outlasted two heartbeats, or has ended since.
    *
    * @param timeoutMs the time that the node drew; 0 if the timer was reset before it ran out
    */

@@ -75,11 +75,6 @@ public record ElectionsState(
 
   /** The current round of this node, or null. */
   public @Nullable VoteRound roundOf(NodeId node) {
-    for (VoteRound round : running) {
-      if (round.candidate().equals(node)) {
-        return round;
-      }
-    }
-    return null;
+    return running.stream().filter(each -> each.candidate().equals(node)).findAny().orElse(null);
   }
 }

@@ -9,13 +9,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The election timers, and how they decided the last election.
  *
- * @param areReported false on etcd and in older recordings, where they can only be estimated
+ * @param areReported false with an external engine and in older recordings
  * @param race each node's first timer that ran out since a majority heard a leader, in that order
  * @param outcome null if the latest leader was elected without a timer, as in a handover
+ * @param wonTerm the term of the latest leader
  */
 public record TimersState(
-    boolean areReported, NodeMap<Timer> byNode, List<Timer> race, @Nullable Outcome outcome) {
-  public static final TimersState NONE = new TimersState(false, NodeMap.empty(), List.of(), null);
+    boolean areReported,
+    NodeMap<Timer> byNode,
+    List<Timer> race,
+    @Nullable Outcome outcome,
+    long wonTerm) {
+  public static final TimersState NONE =
+      new TimersState(false, NodeMap.empty(), List.of(), null, 0);
 
   /** A timer with the timeout that its node drew, and its end on the fact clock. */
   public record Timer(NodeId node, long timeoutMs, long dueMicros, boolean ranOut) {
@@ -27,7 +33,11 @@ public record TimersState(
   /** Why a leader won, and when. */
   public record Outcome(Text reason, long atMicros) {}
 
+  public TimersState with(NodeMap<Timer> reported, List<Timer> nextRace) {
+    return new TimersState(true, reported, nextRace, outcome, wonTerm);
+  }
+
   public TimersState without(NodeId node) {
-    return new TimersState(areReported, byNode.without(node), race, outcome);
+    return new TimersState(areReported, byNode.without(node), race, outcome, wonTerm);
   }
 }

@@ -28,7 +28,7 @@ final class RaftReducer {
 
   static void onLeaderElected(StateBuilder builder, Fact.LeaderElected f) {
     VotesReducer.endRound(builder, f.node(), true);
-    new TimersReducer(builder).onLeaderElected(f.node());
+    new TimersReducer(builder).onLeaderElected(f.node(), f.term());
     builder.elections =
         ElectionsReducer.onLeaderElected(
             ElectionsReducer.clearHeartbeat(builder.elections, f.node()), f.term());

@@ -2,7 +2,6 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ElectionsState.SplitVote;
@@ -23,13 +22,11 @@ record TimersReducer(StateBuilder builder) {
     Timer timer = new Timer(f.node(), f.timeoutMs(), builder.at + f.leftMs() * 1_000, f.ranOut());
     List<Timer> race = new ArrayList<>(was.race());
     // The first election of a run is no change of leader.
-    if (f.ranOut()
-        && builder.cluster.highestWonTerm() > 0
-        && race.stream().noneMatch(each -> each.node().equals(f.node()))) {
+    boolean counts = f.ranOut() && was.wonTerm() > 0;
+    if (counts && race.stream().noneMatch(each -> each.node().equals(f.node()))) {
       race.add(timer);
     }
-    TimersState next =
-        new TimersState(true, was.byNode().with(f.node(), timer), List.copyOf(race), was.outcome());
+    TimersState next = was.with(was.byNode().with(f.node(), timer), List.copyOf(race));
     builder.elections = builder.elections.with(f.timeoutMs() > 0 ? next : next.without(f.node()));
   }
 
@@ -38,31 +35,24 @@ record TimersReducer(StateBuilder builder) {
     TimersState was = builder.elections.timers();
     if (!was.race().isEmpty()) {
       List<Timer> race = was.race().stream().filter(timer -> !isOutlived(timer)).toList();
-      builder.elections =
-          builder.elections.with(new TimersState(true, was.byNode(), race, was.outcome()));
+      builder.elections = builder.elections.with(was.with(was.byNode(), race));
     }
   }
 
   private boolean isOutlived(Timer timer) {
-    long followers =
-        builder.elections.heard().values().stream()
-            .filter(heard -> heard.heardAtMicros() > timer.dueMicros())
-            .count();
+    var heard = builder.elections.heard().values().stream();
+    long followers = heard.filter(each -> each.heardAtMicros() > timer.dueMicros()).count();
     return followers + 1 >= builder.cluster.topology().quorum();
   }
 
   /** Explains it at once, because afterwards logs catch up. */
-  void onLeaderElected(NodeId leader) {
+  void onLeaderElected(NodeId leader, long term) {
     TimersState was = builder.elections.timers();
-    Outcome outcome =
-        was.race().stream()
-            .filter(timer -> timer.node().equals(leader))
-            .findFirst()
-            .map(winner -> new Outcome(explain(was.race().getFirst(), winner), builder.at))
-            .orElse(null);
+    Timer own = was.race().stream().filter(t -> t.node().equals(leader)).findAny().orElse(null);
+    Outcome why = own == null ? null : new Outcome(explain(was.race().getFirst(), own), builder.at);
     builder.elections =
         builder.elections.with(
-            new TimersState(was.areReported(), was.byNode(), List.of(), outcome));
+            new TimersState(was.areReported(), was.byNode(), List.of(), why, term));
   }
 
   private Text explain(Timer first, Timer winner) {
@@ -86,18 +76,17 @@ record TimersReducer(StateBuilder builder) {
   private FactsMsg setback(NodeId node, List<VoteRound> lost, boolean isClose) {
     Topology topology = builder.cluster.topology();
     SplitVote split = builder.elections.splitVote();
+    var refusers = lost.stream().flatMap(round -> round.refused().stream());
     if (!builder.nodes.find(node).map(ObservedNode::canParticipate).orElse(false)) {
       return FactsMsg.RACE_FAILED;
     } else if (topology.isPartlyCut(node) && !topology.canReachQuorum(node)) {
       return FactsMsg.RACE_CUT_OFF;
     } else if (builder.run.algorithm() == Algorithm.RAFT
-        && lost.stream()
-            .flatMap(round -> round.refused().stream())
-            .anyMatch(voter -> lastLogIndex(voter) > lastLogIndex(node))) {
+        && refusers.anyMatch(voter -> lastLogIndex(voter) > lastLogIndex(node))) {
       return FactsMsg.RACE_LOG_BEHIND;
     } else if (split != null
-        && lost.stream()
-            .anyMatch(round -> round.kind() == MessageKind.VOTE && round.term() == split.term())) {
+        && split.term() > builder.elections.timers().wonTerm()
+        && !lost.isEmpty()) {
       return FactsMsg.RACE_SPLIT_VOTE;
     }
     return isClose ? FactsMsg.RACE_RIVAL : FactsMsg.RACE_NO_MAJORITY;

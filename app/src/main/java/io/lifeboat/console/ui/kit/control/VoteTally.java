@@ -30,7 +30,8 @@ public final class VoteTally {
 
   /** "votes 2 of 3", for a small place next to the candidate. */
   public static Text shortSummary(VoteRound round) {
-    if (hasSurplus(round)) {
+    // "has 5, needs 3" would look like an error.
+    if (round.granted().size() > round.votesNeeded()) {
       return Text.of(
           isPreVote(round) ? LogMsg.TALLY_PRE_VOTES_SURPLUS : LogMsg.TALLY_VOTES_SURPLUS,
           round.granted().size());
@@ -50,11 +51,6 @@ public final class VoteTally {
   /** The count with the sign from the ring's legend, where there is no room for a word. */
   public static Text sign(VoteRound round) {
     return Text.of(LogMsg.TALLY_SIGN, round.granted().size(), isPreVote(round) ? "△" : "▲");
-  }
-
-  /** Whether it has more votes than it needs. "has 5, needs 3" would look like an error. */
-  private static boolean hasSurplus(VoteRound round) {
-    return round.granted().size() > round.votesNeeded();
   }
 
   /** The result, or that the round is still running. */

@@ -25,7 +25,6 @@ import javafx.scene.Group;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.shape.Arc;
-import javafx.scene.shape.Line;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,11 +71,10 @@ final class ElectionLayer extends Group {
         TimersState.Outcome outcome = timers.outcome();
         return outcome != null && outcome.atMicros() > since ? outcome.reason() : null;
       }
-      return timers.race().stream()
-          .findFirst()
-          .filter(first -> first.dueMicros() > since)
-          .map(first -> Text.of(FactsMsg.RACE_OPEN, first.node(), first.timeoutMs()))
-          .orElse(null);
+      TimersState.Timer first = timers.race().isEmpty() ? null : timers.race().getFirst();
+      return first == null || first.dueMicros() < since
+          ? null
+          : Text.of(FactsMsg.RACE_OPEN, first.node(), first.timeoutMs());
     }
 
     /** The latest round of each node that asks, or asked a moment ago and still runs. */
@@ -144,12 +142,10 @@ final class ElectionLayer extends Group {
     LabelPlacer space = new LabelPlacer(target, area, taken);
     if (shown.summary() != null) {
       drawSummary(shown.summary(), space);
+    } else if (hasEstimates() && display.presentingProperty().get()) {
+      drawSummary(Text.of(LogMsg.TIMER_ESTIMATE), space); // the stage has no legend
     }
-    for (TimerArc timer : shown.timers()) {
-      if (layout.hasPosition(timer.node())) {
-        draw(timer, space);
-      }
-    }
+    shown.timers().stream().filter(t -> layout.hasPosition(t.node())).forEach(t -> draw(t, space));
     drawTallies(
         shown.rounds().stream().filter(round -> layout.hasPosition(round.candidate())).toList(),
         space.taken());
@@ -170,11 +166,7 @@ final class ElectionLayer extends Group {
     String style = timer.isDue() ? "timer-due" : "timer-spent";
     addArc(node, r, timer.degrees(), style).setId("timer-" + node);
     if (timer.leftMs() == null) {
-      Line oneTimeout =
-          new Line(layout.x(node), layout.y(node) + r - 3, layout.x(node), layout.y(node) + r + 4);
-      oneTimeout.getStyleClass().add("timer-track");
-      oneTimeout.setMouseTransparent(true);
-      getChildren().add(oneTimeout);
+      addArc(node, r + 5, 180, "timer-track"); // one election timeout
     } else if (shown.hasNotes()) {
       Text text = Text.of(timer.isDue() ? LogMsg.TIMER_RAN_OUT : LogMsg.TIMER_LEFT, timer.leftMs());
       Label label = add(Labels.line(i18n.text(text), style + "-note"), "timer-note-" + node);
@@ -243,12 +235,13 @@ final class ElectionLayer extends Group {
 
   /** Moves a label to its place, or removes it if it has none. */
   private boolean place(Label label, Optional<Bounds> place, Point2D lag, LabelPlacer space) {
-    place
-        .map(box -> space.cornerAfterShift(box, lag))
-        .ifPresentOrElse(
-            corner -> label.relocate(corner.getX(), corner.getY()),
-            () -> getChildren().remove(label));
-    return place.isPresent();
+    if (place.isEmpty()) {
+      getChildren().remove(label);
+      return false;
+    }
+    Point2D corner = space.cornerAfterShift(place.get(), lag);
+    label.relocate(corner.getX(), corner.getY());
+    return true;
   }
 
   private Point2D lag(NodeId node) {

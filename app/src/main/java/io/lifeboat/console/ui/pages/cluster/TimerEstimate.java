@@ -9,8 +9,8 @@ import io.lifeboat.console.ui.kit.control.VoteTally;
 import java.util.Optional;
 
 /**
- * Estimates a follower's election timer on etcd and in older recordings, which do not report it. It
- * starts when the node hears a leader, grants a vote, or gives up asking for votes (Raft §5.2).
+ * Estimates a follower's election timer where it is not reported. It starts when the node hears a
+ * leader, grants a vote, or gives up asking for votes (Raft §5.2).
  */
 final class TimerEstimate {
   /** A node waits up to two timeouts, and may ask for votes for one before it waits again. */

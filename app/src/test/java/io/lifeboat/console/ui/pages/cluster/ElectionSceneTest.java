@@ -30,7 +30,7 @@ class ElectionSceneTest {
 
   private static String summary(ConsoleState state) {
     Text text = ElectionLayer.Scene.of(state, true, true).summary();
-    return text == null ? "" : Messages.of(Language.ENGLISH).format(text);
+    return text == null ? "" : Messages.of(Language.ENGLISH).format(text).replace('\u00a0', ' ');
   }
 
   /** n1 is killed, and the timer of n2 runs out. */
@@ -139,6 +139,11 @@ class ElectionSceneTest {
 
     assertThat(summary(facts.ready(2, 3).state()))
         .endsWith("after 541 ms, but the vote was split. It won a later round.");
+
+    facts.killed(2).pause(600).ranOut(3, 600).asks(3, 2, POLL, 3).silent(3, 2, POLL, 3);
+    facts.pause(900).ranOut(3, 900).asks(3, 1, VOTE, 4).answers(3, 1, VOTE, 4, true);
+    facts.add(new Fact.NodeStarted(N2, 3, 0));
+    assertThat(summary(facts.ready(3, 4).state())).as("the next election").contains("too few");
   }
 
   @Test

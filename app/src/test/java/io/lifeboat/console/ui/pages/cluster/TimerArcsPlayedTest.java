@@ -13,9 +13,11 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.NeedsTiming;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.TimersState;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.text.Language;
@@ -30,18 +32,17 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Holds each arc against the moment at which its node really asked for votes. */
 @NeedsTiming
 @Timeout(300)
 class TimerArcsPlayedTest {
-  private static final Logger LOG = LoggerFactory.getLogger(TimerArcsPlayedTest.class);
   private static final long SEED = Long.getLong("tests.seed", 1);
   private static final int TIMEOUT_MS = ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS;
 
@@ -65,9 +66,57 @@ class TimerArcsPlayedTest {
     check(play(three.withHosting(Hosting.PROCESSES), 2));
   }
 
+  @Test
+  @Tag("slow")
+  void isolatedLeaderDoesNotChangeReasonWhenItsOwnTimerRunsOut() throws Exception {
+    try (EmbeddedCluster cluster = new EmbeddedCluster(ClusterConfig.defaults(SEED));
+        ConsoleStore store = ConsoleStore.of(cluster)) {
+      cluster.start().toCompletableFuture().get();
+      NodeId old =
+          Objects.requireNonNull(
+              awaitState(store, s -> s.service().leaderReady()).service().leader());
+      run(cluster, new NemesisCommand.IsolateNode(old, 0));
+      TimersState won =
+          awaitState(store, s -> s.elections().timers().outcome() != null).elections().timers();
+
+      ConsoleState later =
+          awaitState(
+              store,
+              s ->
+                  s.elections().timers().byNode().containsKey(old)
+                      && s.elections().roundOf(old) != null);
+      assertThat(later.elections().timers().outcome()).isEqualTo(won.outcome());
+    }
+  }
+
+  @RepeatedTest(3)
+  @Tag("slow")
+  void splitVoteIsNamed() throws Exception {
+    // Without writes, no log is behind.
+    ClusterConfig idle =
+        ClusterConfig.defaults(SEED).withWorkload(WorkloadSettings.DEFAULT.withEnabled(false));
+    try (EmbeddedCluster cluster = new EmbeddedCluster(idle);
+        ConsoleStore store = ConsoleStore.of(cluster)) {
+      cluster.start().toCompletableFuture().get();
+      awaitState(
+          store,
+          s ->
+              s.service().leaderReady()
+                  && s.nodes().stream().allMatch(node -> node.commitIndex() > 0));
+      run(cluster, new NemesisCommand.SplitVote(3_000));
+      ConsoleState won = awaitState(store, s -> s.elections().timers().outcome() != null);
+
+      assertThat(reason(won)).contains("the vote was split");
+    }
+  }
+
+  private static String reason(ConsoleState state) {
+    return Messages.of(Language.ENGLISH)
+        .format(Objects.requireNonNull(state.elections().timers().outcome()).reason());
+  }
+
   private static void check(List<FactRecord> facts) {
     Comparison real = compare(facts);
-    LOG.info("Requests came so many ms after the ends of their arcs: {}", real.lagsMs);
     assertThat(real.wrong).isEmpty();
     assertThat(real.lagsMs).hasSizeGreaterThanOrEqualTo(2);
 
@@ -93,11 +142,7 @@ class TimerArcsPlayedTest {
         run(cluster, new NemesisCommand.KillNode(old, 0));
         ConsoleState won =
             awaitState(store, s -> s.service().leaderReady() && !old.equals(s.service().leader()));
-        String reason =
-            Messages.of(Language.ENGLISH)
-                .format(Objects.requireNonNull(won.elections().timers().outcome()).reason());
-        LOG.info(reason);
-        assertThat(reason).contains("ran out first").contains(won.service().leader() + " ");
+        assertThat(reason(won)).contains("ran out first").contains(won.service().leader() + " ");
         run(cluster, new OperatorCommand.StartNode(old));
       }
       return List.copyOf(facts);
