@@ -12,14 +12,12 @@ import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
-import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +40,7 @@ class AlarmsTest extends GuiTest {
   private void loseTwo() {
     cluster.submit(new KillNode(NodeId.of(4), 0));
     cluster.submit(new KillNode(NodeId.of(5), 0));
-    cluster.calm(3);
+    cluster.calm(12);
     await("the alarm", () -> line(AlarmKind.QUORUM_MARGIN_ZERO).isPresent());
   }
 
@@ -51,10 +49,8 @@ class AlarmsTest extends GuiTest {
     assertThat(isThere("alarm-banner")).isFalse();
     loseTwo();
     await("the banner", () -> isThere("alarm-banner"));
-    await(
-        "its words",
-        () -> textOf("banner-title").equals("Clients are served. No other node may fail."));
-    assertThat(textOf("banner-priority")).isEqualTo("Urgent");
+    await("its words", () -> textOf("headline").equals("No other node may fail."));
+    assertThat(banner()).contains("Priority: Urgent");
     click("show-alarms");
     await(
         "the same name in the list",
@@ -70,35 +66,6 @@ class AlarmsTest extends GuiTest {
   }
 
   @Test
-  void bannerShortensItsTitleInTheLayoutThatNarrowsIt() throws Exception {
-    loseTwo();
-    await("both sentences", () -> textOf("banner-title").startsWith("Clients are served. No"));
-    // The title gets its font only with a frame.
-    awaitFrames();
-
-    String title =
-        onFx(
-            () -> {
-              ((Region) find("alarm-banner")).setMaxWidth(320);
-              stage().getScene().getRoot().layout();
-              return textOf("banner-title");
-            });
-
-    assertThat(title).isEqualTo("No other node may fail");
-  }
-
-  @Test
-  void moreAlarmsMovesTheFocusToTheList() {
-    loseTwo();
-    cluster.tell(new Fact.NodeQuarantined(NodeId.of(3), "damaged"));
-    cluster.calm(3);
-    await("one more", () -> textOf("banner-more").contains("more alarm"));
-    pastTheGrace();
-    click("banner-more");
-    await("the focus", () -> stage().getScene().getFocusOwner() instanceof ListView);
-  }
-
-  @Test
   void shortcutAcknowledgesHighestAlarmOrReportsNone() {
     press(KeyCode.A);
     await("why nothing happens", () -> textOf("message").startsWith("There is no alarm"));
@@ -106,14 +73,14 @@ class AlarmsTest extends GuiTest {
     cluster.tell(new Fact.NodeQuarantined(NodeId.of(3), "damaged"));
     cluster.calm(3);
     await("both alarms", () -> line(AlarmKind.QUORUM_LOST).isPresent());
-    await("one more", () -> textOf("banner-more").contains("more alarm"));
+    await("one more", () -> banner().contains("more alarm"));
     pastTheGrace();
     AlarmKey highest = state().visibleAlarms().banner().orElseThrow().key();
     assertThat(highest.kind().priority()).isEqualTo(AlarmPriority.CRITICAL);
 
     press(KeyCode.A);
 
-    await("another banner", () -> !textOf("banner-title").equals(title(highest)));
+    await("another banner", () -> !banner().startsWith(title(highest)));
     assertThat(isWaiting(highest)).isFalse();
   }
 
@@ -129,11 +96,7 @@ class AlarmsTest extends GuiTest {
     await("the alarm", () -> line(AlarmKind.STALE_LEADER).isPresent());
     press(KeyCode.DIGIT3);
     click("show-faults");
-    await(
-        "its banner",
-        () ->
-            textOf("banner-title")
-                .equals("Clients are served. n1 still believes it leads an old term."));
+    await("its banner", () -> banner().startsWith("n1 still believes it leads an old term"));
 
     click("show-alarms");
     select(0);
@@ -233,15 +196,11 @@ class AlarmsTest extends GuiTest {
 
   /** A click just after another alarm took the place of the one before is not taken for it. */
   private void pastTheGrace() {
-    await("the banner settles", () -> banner().acknowledgement().possible());
+    await("the banner settles", () -> !find("banner-acknowledge").isDisabled());
   }
 
-  private AlarmBanner banner() {
-    Node node = find("banner-title");
-    while (!(node instanceof AlarmBanner banner)) {
-      node = node.getParent();
-    }
-    return banner;
+  private String banner() {
+    return isThere("alarm-banner") ? find("banner-acknowledge").getAccessibleHelp() : "";
   }
 
   private int rows() {

@@ -73,6 +73,9 @@ final class BandClaims {
     claim(FrameMsg.STATE_UP, it -> isServing() && members().stream().noneMatch(this::isDamaged));
     claim(UiMsg.QUORUM_MARGIN, it -> mayFail(number(it, 0)));
     claim(UiMsg.QUORUM_MARGIN, it -> mayFail(1), 1);
+    claim(UiMsg.QUORUM_MARGIN_LEFT, it -> mayFail(number(it, 0)));
+    claim(UiMsg.QUORUM_MARGIN_LEFT, it -> mayFail(1), 1);
+    claim(UiMsg.QUORUM_LOST, it -> spare() == -1, 1);
     claim(UiMsg.QUORUM_NO_MARGIN, it -> mayFail(0));
     claim(UiMsg.QUORUM_LOST, it -> number(it, 0) == -spare());
     claim(HeadlineMsg.GOES_ON, it -> isServing() && mayFail(number(it, 0)));

@@ -90,8 +90,8 @@ class FaultStripTest extends GuiTest {
         () -> textOf("past-mark").startsWith("Replay") && describe("n1").contains("Leader"));
     await(
         "the marked alarm",
-        () -> textOf("banner-news").startsWith("Alarm in the running cluster: n1 is down"));
-    assertThat(textOf("banner-title")).doesNotContain("Live");
+        () -> find("banner-acknowledge").getAccessibleHelp().startsWith("Live: n1 is down"));
+    assertThat(textOf("headline")).doesNotContain("Live");
     await("the marked list", () -> textOf("alarms-summary").startsWith("Live alarms"));
     shot("band-replay");
     press(KeyCode.DIGIT1);
@@ -100,7 +100,9 @@ class FaultStripTest extends GuiTest {
     press(KeyCode.ESCAPE);
     await("the present", () -> !isThere("past-mark") && describe("n2").contains("Leader"));
     await("the plain preview", () -> textOf("face-preview").equals("n1 is not running."));
-    await("the plain alarm", () -> !textOf("banner-news").startsWith("Alarm in the running"));
+    await(
+        "the plain alarm",
+        () -> find("banner-acknowledge").getAccessibleHelp().startsWith("n1 is down"));
     await("the plain list", () -> textOf("alarms-summary").endsWith("unacknowledged"));
   }
 }

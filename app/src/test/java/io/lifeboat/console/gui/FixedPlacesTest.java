@@ -124,7 +124,7 @@ class FixedPlacesTest extends GuiTest {
     await("an alarm", () -> isThere("alarm-banner"));
     clickAt(isolate, MouseButton.PRIMARY);
     await("the node is isolated", () -> cluster.asked().contains(new IsolateNode(N3, 0)));
-    await("it says so", () -> textOf("headline").startsWith("Clients are served. n3 is cut off"));
+    await("it says so", () -> textOf("headline").startsWith("n3 is cut off"));
     assertThat(changesOnAllPages(before)).as("during faults").isEmpty();
     click("what-to-do");
     await("the plan", () -> isThere("plan-action"));
@@ -137,22 +137,6 @@ class FixedPlacesTest extends GuiTest {
     cluster.calm(3);
     await("the report", () -> textOf("headline").contains("Back to normal"));
     assertThat(changesOnAllPages(before)).as("after healing").isEmpty();
-  }
-
-  @Test
-  void headlineActionKeepsLabelWhileHovered() throws Exception {
-    openWindow(1440, 900);
-    cluster.submit(new DamageFiles(N4, FileDamage.FLIP_BITS, 0, 1, false));
-    await("the offer", () -> textOf("headline-offer").equals("Scan files of n4"));
-
-    click("headline-offer");
-    await("the finding", () -> isThere("alarm-banner") && find("headline-offer").isDisabled());
-    clickHere();
-    assertThat(onFx(() -> textOf("headline-offer"))).isEqualTo("Scan files of n4");
-    assertThat(cluster.asked().getLast()).isEqualTo(new ScrubNode(N4));
-
-    hover("status-state");
-    await("the next action", () -> isThere("banner-acknowledge"));
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.lifeboat.console.gui;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
@@ -57,7 +56,7 @@ class HealAllButtonTest extends GuiTest {
   }
 
   @Test
-  void showsResultThatHasNoRoomUnderAlarm() throws Exception {
+  void showsResultThatAlarmDoesNotExplain() throws Exception {
     ScriptedCluster scripted = new ScriptedCluster(5, true);
     open(scripted, 1000, 640);
     awaitLeader(scripted.changeLeaderThreeTimes());
@@ -65,9 +64,7 @@ class HealAllButtonTest extends GuiTest {
 
     click("heal-all");
 
-    awaitFrames();
-    assertThat(onFx(() -> textOf("banner-title") + textOf("banner-news")))
-        .doesNotContain("Not healed");
+    await("the report", () -> textOf("headline").contains("Not healed"));
     await("the result", () -> textOf("message").startsWith("Not healed: a leader was elected"));
     scripted.calm(61);
     await("its correction", () -> textOf("message").equals("Back to normal."));

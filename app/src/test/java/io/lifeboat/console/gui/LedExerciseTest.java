@@ -159,7 +159,7 @@ class LedExerciseTest extends GuiTest {
     look(trainee());
     assertThat(describe(follower)).doesNotContain("Frozen");
     until("the silence counts", () -> describe(follower).endsWith("out of contact"));
-    until("no margin", () -> textOf("status-quorum").equals("no node may fail"));
+    until("no margin", () -> textOf("status-quorum").equals("cannot lose another node"));
     assertThat(isThere("fault-strip")).as("a trainee breaks nothing").isFalse();
     assertThat(isThere("heal-all")).isFalse();
     shot("trainee-no-answer");

@@ -58,7 +58,7 @@ class PlanWindowTest extends GuiTest {
     await(
         "the reason above the alarm",
         () ->
-            textOf("banner-title")
+            textOf("headline")
                 .equals(
                     "Clients are not served. Only 2 of 5 nodes can work together, and 3 are"
                         + " needed."));

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.scenario.comparison.ComparedRuns;
+import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.pages.cluster.RingView;
@@ -443,7 +444,7 @@ class RandomWalkTest extends WholeWindowTest {
     // An alarm is no claim about this moment, because it stays until it is acknowledged.
     List<String> alarms =
         console().display().latest().visibleAlarms().active().stream()
-            .map(alarm -> console().i18n().text(alarm.title()))
+            .map(alarm -> console().i18n().text(HeadlineMsg.PROBLEM, alarm.title()))
             .toList();
     List<String> texts =
         Clipping.shownIn(stage().getScene().lookup("#status-band"))
@@ -476,8 +477,8 @@ class RandomWalkTest extends WholeWindowTest {
     check();
     return onFx(
         () -> {
-          if (isThere("headline-offer") && textOf("headline").contains("Not healed")) {
-            ((Button) find("headline-offer")).fire();
+          if (isThere("what-to-do") && textOf("headline").contains("Not healed")) {
+            ((Button) find(isThere("plan-action") ? "plan-action" : "what-to-do")).fire();
           }
           return Healed.problems(console().display().shown(), textOf("headline"));
         });

@@ -12,11 +12,14 @@ import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
-import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.ui.kit.theme.Theme;
 import io.lifeboat.console.ui.shell.status.Healed;
 import java.util.List;
 import java.util.Optional;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
@@ -50,13 +53,10 @@ class StatusBandTest extends GuiTest {
         "the difference",
         () ->
             largeSentence()
-                .matches(
-                    "Clients are served.*\\. n. holds a different value for “price”. n., n., n. and"
-                        + " n. agree."));
-    await("the offer", () -> textOf("headline-offer").startsWith("Repair n"));
+                .matches("n. holds a different value for “price”. n., n., n. and n. agree."));
+    assertThat(textOf("status-quorum")).matches("n. is damaged");
     shots("differs");
-    click("headline-offer");
-    hover("status-leader");
+    takeFirstStep();
     await(
         "the repair",
         () -> state().detection().difference() == null && state().service().voters() == 5);
@@ -66,16 +66,47 @@ class StatusBandTest extends GuiTest {
   }
 
   @Test
+  void restingBarHasOneSentenceAndTwoQuietControls() throws Exception {
+    ScriptedCluster scripted = new ScriptedCluster(5, true);
+    open(scripted, 1440, 900);
+    awaitLeader(NodeId.of(1));
+    scripted.calm(3);
+    await("rest", () -> textOf("headline").equals("Clients are served.") && isHealAllQuiet());
+    assertThat(onFx(this::controls)).containsExactly("heal-all", "freeze-display");
+    assertThat(textOf("status-quorum")).isEqualTo("can lose 2 nodes");
+    shots("rest");
+
+    scripted.submit(new NemesisCommand.KillNode(NodeId.of(5), 0));
+    scripted.calm(12);
+
+    await("the alarm", () -> isThere("alarm-banner") && !isHealAllQuiet());
+    assertThat(onFx(this::controls))
+        .containsExactly("banner-acknowledge", "what-to-do", "heal-all", "freeze-display");
+    assertThat(textOf("status-quorum")).isEqualTo("can lose 1 more node");
+    theme(Theme.DARK);
+    shots("alarm");
+  }
+
+  private List<String> controls() {
+    return Clipping.shownIn(find("status-band"))
+        .filter(ButtonBase.class::isInstance)
+        .map(Node::getId)
+        .toList();
+  }
+
+  private boolean isHealAllQuiet() {
+    PseudoClass idle = PseudoClass.getPseudoClass("idle");
+    return find("heal-all").getParent().getPseudoClassStates().contains(idle);
+  }
+
+  @Test
   void electionStandsAboveAlarmForSeconds() throws Exception {
     openOnServingCluster();
     click("quick-kill-leader");
-    hover("status-leader");
-    await("the alarm", () -> isThere("alarm-banner") && textOf("banner-news").contains("is down"));
+    await("the alarm", () -> alarm().contains("is down"));
     await("the election", () -> largeSentence().contains("was elected after"));
     shots("failover");
-    await(
-        "what is still wrong",
-        () -> largeSentence().matches("Clients are served.* n. is down, 1 more node may fail."));
+    await("what is still wrong", () -> largeSentence().matches("n. is down.*"));
     assertThat(state().alarms().find("requests-failing/cluster")).isEmpty();
     shots("after-failover");
   }
@@ -94,7 +125,7 @@ class StatusBandTest extends GuiTest {
         "the alarm",
         () ->
             largeSentence().startsWith("Timed out: ")
-                && textOf("banner-news").startsWith("Critical requests are failing"));
+                && alarm().startsWith("Critical requests are failing"));
     assertThat(textOf("status-tolerance")).isEqualTo("Tolerance level: Low");
     shots("failing");
     click("heal-all");
@@ -103,48 +134,13 @@ class StatusBandTest extends GuiTest {
 
     cluster.submit(new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM));
     await(
-        "its end",
-        () -> largeSentence().startsWith("Clients are served") && !isThere("status-tolerance"));
+        "its end", () -> !largeSentence().contains("stays at Low") && !isThere("status-tolerance"));
     shots("served-again");
-  }
-
-  @Test
-  void longAlarmTitleShrinksInsteadOfBeingCut() throws Exception {
-    ScriptedCluster scripted = new ScriptedCluster(5, true);
-    open(scripted, 1080, 640);
-    awaitLeader(NodeId.of(1));
-    refuseUntilAlarm(scripted);
-    Label title = (Label) find("banner-title");
-    double usual = onFx(() -> title.getFont().getSize());
-
-    click("freeze-display");
-    await("the mark that narrows the banner", () -> isThere("past-mark"));
-    awaitFrames();
-    await(
-        "the longest title",
-        () -> {
-          scripted.tell(Degradations.figures(400, 0));
-          return textOf("banner-title").startsWith("Live: Alarm clearing: Many requests");
-        });
-    awaitFrames();
-    assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
-    double afterDrawing =
-        onFx(
-            () -> {
-              console().window().drawNow();
-              return title.getFont().getSize();
-            });
-    assertThat(afterDrawing).isLessThan(usual);
-    shot("band-long-title");
-
-    click("freeze-display");
-    refuseUntilAlarm(scripted);
-    await("the usual size", () -> title.getFont().getSize() == usual);
   }
 
   @ParameterizedTest
   @EnumSource(Language.class)
-  void crowdedFirstRowShrinksInsteadOfBeingCut(Language language) throws Exception {
+  void crowdedBarShrinksInsteadOfBeingCut(Language language) throws Exception {
     ScriptedCluster scripted = new ScriptedCluster(9, true);
     open(scripted, 1920, 640);
     awaitLeader(NodeId.of(1));
@@ -152,70 +148,63 @@ class StatusBandTest extends GuiTest {
     awaitFrames();
     Label leader = (Label) find("status-leader");
     double usual = onFx(() -> leader.getFont().getSize());
+    scripted.submit(new NemesisCommand.KillNode(NodeId.of(9), 0));
+    scripted.submit(new NemesisCommand.IsolateNode(NodeId.of(8), 0));
+    scripted.calm(6);
     scripted.tell(new Fact.WritesCounted(1_000_000, null, 90L, true));
-    await("the restore", () -> textOf("status-writes").contains("1,000,000"));
+    await("all parts", () -> textOf("status-writes").contains(",000") && isThere("alarm-banner"));
 
     for (int width : List.of(1000, 1200, 1280, 1440, 1920)) {
       size(width, 640);
       awaitFrames();
       shot("band-crowded-" + language + "-" + width);
       assertThat(onFx(() -> Clipping.in(stage().getScene()))).as("at %d", width).isEmpty();
+      assertThat(onFx(() -> isThere("status-leader") && endsInItsLine("status-writes"))).isTrue();
     }
     assertThat(onFx(() -> leader.getFont().getSize())).isEqualTo(usual);
   }
 
-  private void refuseUntilAlarm(ScriptedCluster scripted) {
-    await(
-        "the alarm",
-        () -> {
-          scripted.tell(Degradations.figures(0, 40));
-          return isThere("alarm-banner") && textOf("banner-news").startsWith("Many requests");
-        });
+  private boolean endsInItsLine(String id) {
+    return find(id).getBoundsInParent().getMaxX()
+        <= find(id).getParent().getLayoutBounds().getWidth() + 1;
   }
 
   @Test
-  void secondLineOfAlarmShowsOnlyWholeSentences() throws Exception {
+  void frozenBarKeepsItsSentenceAndMarksNewAlarmAsLive() throws Exception {
     ScriptedCluster scripted = new ScriptedCluster(5, true);
-    open(scripted, 1920, 1080);
+    open(scripted, 1000, 700);
     awaitLeader(NodeId.of(1));
+    scripted.calm(3);
+    await("rest", () -> largeSentence().equals("Clients are served."));
+    click("freeze-display");
+    await("the mark", () -> isThere("past-mark"));
+
     scripted.submit(new NemesisCommand.KillNode(NodeId.of(5), 0));
-    scripted.submit(new NemesisCommand.IsolateNode(NodeId.of(4), 0));
     scripted.calm(6);
-    await("all sentences", () -> isThere("alarm-banner") && textOf("banner-news").contains(". "));
-    String all = textOf("banner-news");
 
-    size(1000, 640);
-
-    await("fewer sentences", () -> textOf("banner-news").length() < all.length());
-    assertThat(all).startsWith(textOf("banner-news"));
-    assertThat(textOf("banner-news")).endsWith(".");
-    assertThat(onFx(() -> find("alarm-banner").getAccessibleHelp())).endsWith(all);
+    await("the alarm", () -> alarm().startsWith("Live: n5 is down"));
+    assertThat(largeSentence()).isEqualTo("Clients are served.");
     assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+    shots("frozen");
   }
 
   @Test
-  void titleThatCannotShrinkEnoughLosesWholeSentences() throws Exception {
-    openOnServingCluster();
-    click("quick-kill-leader");
-    await("the alarm", () -> isThere("alarm-banner") && textOf("banner-news").contains("is down"));
-    await("the election", () -> largeSentence().contains("was elected after"));
-    Region words = (Region) find("banner-title").getParent();
-    onFx(
-        () -> {
-          words.setMaxWidth(300);
-          return null;
-        });
+  void headlineThatCannotShrinkEnoughLosesWholeSentences() throws Exception {
+    ScriptedCluster scripted = new ScriptedCluster(5, true);
+    open(scripted, 1440, 900);
+    awaitLeader(NodeId.of(1));
+    scripted.submit(new NemesisCommand.IsolateNode(NodeId.of(4), 0));
+    await("all sentences", () -> largeSentence().contains("n4 is cut off. Its pre-votes"));
 
-    click("replay-slowly");
+    String narrow =
+        onFx(
+            () -> {
+              ((Region) find("headline")).setMaxWidth(200);
+              assertThat(Clipping.in(stage().getScene())).isEmpty();
+              return largeSentence();
+            });
 
-    await(
-        "the start of a longer title",
-        () -> {
-          String whole = String.valueOf(find("alarm-banner").getAccessibleHelp());
-          return whole.startsWith(textOf("banner-title") + " ")
-              && textOf("banner-title").endsWith(".")
-              && Clipping.in(stage().getScene()).stream().noneMatch(it -> it.contains("title"));
-        });
+    assertThat(narrow).endsWith("n4 is cut off.");
   }
 
   @Test
@@ -260,27 +249,24 @@ class StatusBandTest extends GuiTest {
     press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.H);
     await("the report", () -> largeSentence().equals("Not healed: the policy refuses all writes."));
     shots("policy");
-    click("headline-offer");
+    takeFirstStep();
     awaitUp();
-    await("the end", () -> largeSentence().matches("Clients are served.*\\. Back to normal\\."));
+    await("the end", () -> largeSentence().endsWith("Back to normal."));
   }
 
   @Test
-  void lateReturnToNormalIsNotDatedBackToHealAll() throws Exception {
+  void lateReturnToNormalReplacesReportOfHealAll() throws Exception {
     ScriptedCluster scripted = new ScriptedCluster(5, true);
     open(scripted, 1440, 900);
     awaitLeader(NodeId.of(1));
     awaitLeader(scripted.changeLeaderThreeTimes());
     await("the alarm", () -> isThere("alarm-banner"));
     click("heal-all");
-    await(
-        "the report",
-        () -> (textOf("banner-title") + textOf("banner-news")).contains("Not healed"));
+    await("the report", () -> largeSentence().contains("Not healed"));
 
     scripted.calm(61);
 
-    await("the end", () -> largeSentence().matches("Clients are served.*\\. Back to normal\\."));
-    assertThat(textOf("headline-when")).doesNotContain("min").doesNotMatch("[3-9]\\d s ago");
+    await("the end", () -> largeSentence().endsWith("Back to normal."));
   }
 
   @Test
@@ -321,7 +307,16 @@ class StatusBandTest extends GuiTest {
   }
 
   private String largeSentence() {
-    return textOf(isThere("alarm-banner") ? "banner-title" : "headline");
+    return textOf("headline");
+  }
+
+  private String alarm() {
+    return isThere("alarm-banner") ? find("banner-acknowledge").getAccessibleHelp() : "";
+  }
+
+  private void takeFirstStep() {
+    click("what-to-do");
+    click("plan-action");
   }
 
   private void shots(String name) throws Exception {

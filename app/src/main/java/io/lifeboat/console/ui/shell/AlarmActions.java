@@ -86,11 +86,6 @@ final class AlarmActions implements AlarmOperator {
     };
   }
 
-  @Override
-  public void openList() {
-    navigator.open(Dock.ALARMS);
-  }
-
   /** The palette entries for the current alarms. */
   List<PaletteEntry> entries() {
     AlarmSummary alarms = display.latest().visibleAlarms();

@@ -36,7 +36,7 @@ final class PlanView extends BorderPane {
   private final Label nothing = Labels.withId(Labels.wrapping("empty-words"), "plan-nothing");
   private final List<StepView> steps = new ArrayList<>();
   private final VBox list = Boxes.column("plan-steps");
-  private final SteadyButton button = new SteadyButton(/* waitsForPointer= */ false);
+  private final SteadyButton button = new SteadyButton();
   private final Label terminal = Labels.withId(Labels.wrapping("command-line"), "plan-terminal");
   private final Label evidence = Labels.withId(Labels.wrapping(), "plan-evidence");
   private final VBox evidenceSection;

@@ -30,6 +30,7 @@ import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param atMicros when it happened, on the fact clock; null before the first event
  * @param abnormal whether the cluster still has a problem because of it
  * @param suspect the node whose damage it is about, or null
- * @param gist the part that says more than the alarms of the same moment, or null
+ * @param gist the part that stands for it where there is no room, or null
  * @param clients what clients get; null if nothing is known about it
  * @param reason why clients are not served at all; null if they are, or if that is not known
  */
@@ -91,26 +92,47 @@ public record Headline(
     return clients == null ? situation : Wording.joinSentences(clients, situation);
   }
 
-  /** The sentence, and then what can stand for it where there is no room. */
+  /**
+   * What the status bar says, and then what can stand for it where there is no room. It leaves out
+   * what the state next to it and the line below it already say.
+   */
   public List<Text> forms() {
-    return gist == null || reason != null
-        ? List.of(sentence())
-        : List.of(sentence(), clients == null ? gist : Wording.joinSentences(clients, gist));
+    if (clients != null && situation.key() == HeadlineMsg.NORMAL) {
+      return List.of(clients);
+    }
+    Text effect =
+        clients == null
+                || clients.key() == HeadlineMsg.CLIENTS_SERVED
+                || (abnormal && clients.key() == HeadlineMsg.CLIENTS_SERVED_AGAIN)
+            ? null
+            : clients;
+    return (gist == null || reason != null ? Stream.of(situation) : Stream.of(situation, gist))
+        .map(said -> effect == null ? said : Wording.joinSentences(effect, said))
+        .toList();
   }
 
-  /** What says more than the title of this alarm. Good news never covers a critical one. */
-  public Optional<Text> gistAbove(AlarmLine alarm) {
+  /** Names the alarm that waits for an acknowledgement, if that matters more. */
+  public Headline withAlarmOf(ConsoleState state) {
+    return state
+        .visibleAlarms()
+        .banner()
+        .filter(alarm -> alarm.clearedMicros() == null && !alarm.clearing() && yieldsTo(alarm))
+        .map(alarm -> Text.of(HeadlineMsg.PROBLEM, alarm.title()))
+        .map(title -> new Headline(title, atMicros, true, suspect, null, clients, null))
+        .orElse(this);
+  }
+
+  /** Good news never covers a critical alarm, and an old problem does not cover a new one. */
+  private boolean yieldsTo(AlarmLine alarm) {
     AlarmKind kind = alarm.key().kind();
-    if (reason != null && kind != AlarmKind.SAFETY_BROKEN) {
-      return Optional.of(reason);
+    if (reason != null) {
+      return kind == AlarmKind.SAFETY_BROKEN;
     }
     boolean isUnrelated = atMicros == null || alarm.raisedMicros() > atMicros + UNRELATED_MICROS;
     return (isUnrelated && !(kind.isAboutClients() && abnormal))
-            || (!abnormal && kind.priority() == AlarmPriority.CRITICAL && !alarm.clearing())
-            || kind == AlarmKind.SAFETY_BROKEN
-            || kind == AlarmKind.CANNOT_TELL
-        ? Optional.empty()
-        : Optional.ofNullable(gist);
+        || (!abnormal && kind.priority() == AlarmPriority.CRITICAL)
+        || kind == AlarmKind.SAFETY_BROKEN
+        || kind == AlarmKind.CANNOT_TELL;
   }
 
   /** The headline for this state. */

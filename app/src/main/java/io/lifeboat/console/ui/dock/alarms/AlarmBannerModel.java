@@ -12,27 +12,23 @@ import org.jspecify.annotations.Nullable;
  * The contents of the alarm banner.
  *
  * @param line the displayed alarm
- * @param since how long the alarm has been active
  * @param more how many more alarms are waiting, or null if none are
  * @param flood the number of recent alarms during a flood, or null
  */
-record AlarmBannerModel(AlarmLine line, Text since, @Nullable Text more, @Nullable Text flood) {
+record AlarmBannerModel(AlarmLine line, @Nullable Text more, @Nullable Text flood) {
 
   /** The banner for these alarms, or empty if none needs an acknowledgement. */
-  static Optional<AlarmBannerModel> of(AlarmSummary alarms, long nowMicros) {
-    return alarms.banner().map(line -> of(line, alarms, nowMicros));
+  static Optional<AlarmBannerModel> of(AlarmSummary alarms) {
+    return alarms.banner().map(line -> of(line, alarms));
   }
 
-  private static AlarmBannerModel of(AlarmLine line, AlarmSummary alarms, long nowMicros) {
+  private static AlarmBannerModel of(AlarmLine line, AlarmSummary alarms) {
     long more =
         alarms.active().stream()
             .filter(other -> other.state() == AlarmState.UNACKNOWLEDGED && !other.equals(line))
             .count();
     return new AlarmBannerModel(
         line,
-        Text.of(
-            AlarmBoardMsg.BANNER_SINCE,
-            AlarmFormatter.formatDuration(nowMicros - line.raisedMicros())),
         more == 0 ? null : Text.of(AlarmBoardMsg.BANNER_MORE, more),
         alarms.flood() ? Text.of(AlarmBoardMsg.BANNER_FLOOD, alarms.recent()) : null);
   }

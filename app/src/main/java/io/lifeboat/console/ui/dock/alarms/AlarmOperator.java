@@ -11,6 +11,4 @@ public interface AlarmOperator {
 
   /** Opens the relevant panel and selects the alarm's nodes. */
   void open(AlarmDisplay display, AlarmKey alarm);
-
-  void openList();
 }

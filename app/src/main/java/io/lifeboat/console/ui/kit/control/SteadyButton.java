@@ -13,9 +13,8 @@ import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place for one action that depends on the cluster's state. While the pointer is on it, and for a
- * moment after it was pressed, the button keeps its verb and its target: an action that no longer
- * applies is only disabled.
+ * A place for one action that depends on the cluster's state. For a moment after it was pressed,
+ * the button keeps its verb and its target: an action that no longer applies is only disabled.
  */
 public final class SteadyButton extends StackPane {
   /** A second click may come from a finger, or from a pointer that slipped off and came back. */
@@ -49,20 +48,9 @@ public final class SteadyButton extends StackPane {
     }
   }
 
-  private final boolean waitsForPointer;
-
   public SteadyButton() {
-    this(true);
-  }
-
-  /**
-   * @param waitsForPointer false where a list next to it shows that the next action has come
-   */
-  public SteadyButton(boolean waitsForPointer) {
-    this.waitsForPointer = waitsForPointer;
     getChildren().add(button);
     button.setVisible(false);
-    hoverProperty().subscribe(this::update);
     afterPress.setOnFinished(e -> update());
   }
 
@@ -78,7 +66,7 @@ public final class SteadyButton extends StackPane {
     if (before != null && (next == null || !next.identity.equals(before.identity))) {
       // Disabling also takes the focus away, so that Enter cannot trigger the next action.
       button.show(before.name, before.line, false);
-      if ((waitsForPointer && isHover()) || afterPress.getStatus() == Animation.Status.RUNNING) {
+      if (afterPress.getStatus() == Animation.Status.RUNNING) {
         return;
       }
     }

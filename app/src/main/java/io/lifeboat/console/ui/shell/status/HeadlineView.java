@@ -1,65 +1,75 @@
 package io.lifeboat.console.ui.shell.status;
 
-import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
-import io.lifeboat.console.application.state.narration.DegradationFormatter;
-import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Fonts;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextBoundsType;
 
-/** Shows the headline. Its height never changes. */
-final class HeadlineView extends HBox {
-  private static final PseudoClass ABNORMAL = PseudoClass.getPseudoClass("abnormal");
-  private static final long MICROS_PER_MS = 1_000;
+/** Shows the headline in the longest form that has room. Its height never changes. */
+final class HeadlineView extends StackPane {
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
+  private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.)(?= )|(?<=。)(?=.)");
 
   /** The relative font size of a short sentence, as in the style sheet. */
-  private static final double FULL_SIZE = 1.35;
+  private static final double FULL_SIZE = 1.45;
 
   private final I18n i18n;
   private final Label sentence = Labels.plain("headline");
   private final Tooltip whole = Tooltips.wrapping(520);
-  private final Label when = Labels.plain("muted");
+
+  /** Has no text, and reports the font size that the sentence's is relative to. */
+  private final Label ruler = new Label();
+
   private List<String> forms = List.of("");
 
   HeadlineView(I18n i18n) {
     this.i18n = i18n;
-    setId("headline-bar");
     getStyleClass().add("headline-bar");
     setAlignment(Pos.CENTER_LEFT);
     sentence.setId("headline");
     sentence.setWrapText(true);
-    sentence.setMinWidth(0);
+    sentence.setMinSize(0, 0);
     sentence.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
     sentence.setAccessibleRole(AccessibleRole.TEXT);
     sentence.setTooltip(whole);
-    HBox.setHgrow(sentence, Priority.ALWAYS);
-    when.setId("headline-when");
-    when.setMinWidth(USE_PREF_SIZE);
-    getChildren().addAll(sentence, when);
-    sentence.widthProperty().addListener((o, was, is) -> fitText());
-    heightProperty().addListener((o, was, is) -> fitText());
+    getChildren().addAll(ruler, sentence);
+    sentence.widthProperty().subscribe(this::fitText);
+    heightProperty().subscribe(this::fitText);
   }
 
-  /** Shows a long sentence in a smaller font or a shorter form, because the bar must not grow. */
   private void fitText() {
-    String text = forms.stream().filter(form -> fits(form, 1)).findFirst().orElse(forms.getFirst());
+    String text =
+        Stream.concat(forms.stream(), starts(forms.getLast()))
+            .filter(form -> fits(form, 1))
+            .findFirst()
+            .orElse(forms.getLast());
     sentence.setText(text);
     sentence.pseudoClassStateChanged(LONG, !fits(text, FULL_SIZE));
     // A new width arrives during layout, after this frame's styles.
     sentence.applyCss();
+  }
+
+  /** The text without its last sentence, then without the last two, and so on. */
+  private static Stream<String> starts(String text) {
+    return SENTENCE_END
+        .matcher(text)
+        .results()
+        .map(end -> text.substring(0, end.start()))
+        .toList()
+        .reversed()
+        .stream();
   }
 
   private boolean fits(String text, double size) {
@@ -70,25 +80,16 @@ final class HeadlineView extends HBox {
     measure.setWrappingWidth(sentence.getWidth());
     measure.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER);
     // A style sheet rounds a relative font size to whole pixels.
-    measure.setFont(Fonts.bold(Math.ceil(when.getFont().getSize() * size)));
-    double room = getHeight() - snappedTopInset() - snappedBottomInset();
-    return measure.getLayoutBounds().getHeight() <= room;
+    measure.setFont(Fonts.bold(Math.ceil(ruler.getFont().getSize() * size)));
+    return measure.getLayoutBounds().getHeight() <= getHeight();
   }
 
-  void show(Headline headline, ConsoleState state) {
+  void show(Headline headline) {
     List<String> next = headline.forms().stream().map(i18n::text).toList();
     if (!next.equals(forms)) {
       forms = next;
       whole.setText(forms.getFirst());
       fitText();
     }
-    sentence.pseudoClassStateChanged(ABNORMAL, headline.abnormal());
-    Long at = headline.atMicros();
-    when.setText(
-        at == null
-            ? ""
-            : i18n.text(
-                HeadlineMsg.AGO,
-                DegradationFormatter.formatDuration((state.nowMicros() - at) / MICROS_PER_MS)));
   }
 }

@@ -106,7 +106,7 @@ public final class HealingController {
       lookedNanos = now - PERIOD_NANOS;
       advance(now);
     }
-    // The band may not change, or may have no room under an alarm. The click would seem lost.
+    // The status bar may not change, and the click would seem lost.
     boolean hasActed = isNew && healing != null && healing.hasGivenCommands();
     if (report != null && (!hasActed || isAfter(report, display.shown()))) {
       say.accept(report.sentence());

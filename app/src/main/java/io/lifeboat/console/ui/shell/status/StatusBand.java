@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.shell.status;
 import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.Text;
@@ -14,10 +15,7 @@ import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Labels;
-import io.lifeboat.console.ui.kit.control.SteadyButton;
-import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.display.Display;
-import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import javafx.css.PseudoClass;
@@ -26,45 +24,33 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /**
- * The band above every page. Its first row says whether the service is up, who leads, how many more
- * may fail and whether anything was lost. Its second row has one sentence and one action, which it
- * shares with an active alarm until it is acknowledged.
+ * The bar above every page: the state, one sentence with a quiet line below it, and the way back.
  */
-public final class StatusBand extends VBox {
+public final class StatusBand extends HBox {
   private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
-  private static final PseudoClass CROWDED = PseudoClass.getPseudoClass("crowded");
-  private static final PseudoClass LED = PseudoClass.getPseudoClass("led");
+  private static final PseudoClass IDLE = PseudoClass.getPseudoClass("idle");
 
   private final Actions actions;
   private final Display display;
   private final I18n i18n;
   private final AlarmBanner alarm;
-  private final Label state = label("status-state");
+  private final Label state = Labels.withId(new Label(), "status-state");
   private final Tooltip level = new Tooltip();
-  private final Label leader = label("status-leader");
-  private final QuorumIndicator quorumIndicator = new QuorumIndicator();
-  private final Label quorum = label("status-quorum");
-  private final Label tolerance = label("status-tolerance");
-  private final Label writes = label("status-writes");
+  private final Label past = Labels.withId(Labels.wrapping(), "past-mark");
+  private final HeadlineView headline;
+  private final StatusLine line;
+  private final Button whatToDo;
   private final ActionButton heal;
   private final ToggleButton freeze;
-  private final HBox statusRow;
-  private final HeadlineView headline;
-  private final Label past = pill("past-mark", MaterialDesignH.HISTORY);
-  private final HBox marks = Boxes.row("status-marks", past);
-  private final Button whatToDo;
-  private final SteadyButton action = new SteadyButton();
 
   public StatusBand(ViewContext context, AlarmBanner alarm, Runnable healAll, Runnable openAdvice) {
     this.actions = context.actions();
@@ -74,7 +60,17 @@ public final class StatusBand extends VBox {
     setId("status-band");
     getStyleClass().add("status-band");
     setMinWidth(0);
-    heal = new ActionButton("heal-all", healAll, "heal-all");
+    state.setGraphic(new FontIcon(MaterialDesignC.CHECK_CIRCLE));
+    state.visibleProperty().bind(past.visibleProperty().not());
+    StackPane states = Boxes.styled(new StackPane(state, past), "status-states");
+    headline = new HeadlineView(i18n);
+    line = new StatusLine(i18n);
+    VBox words = Boxes.stretched(Boxes.column("status-sentence", headline, line));
+    words.setId("status-sentence");
+    words.setPrefWidth(0);
+    whatToDo =
+        Boxes.uncut(Buttons.of("what-to-do", i18n.bind(PlanMsg.TITLE), openAdvice, "kit-primary"));
+    heal = Boxes.uncut(new ActionButton("heal-all", healAll, "heal-all"));
     freeze =
         Buttons.withIcon(
             new ToggleButton(),
@@ -83,51 +79,8 @@ public final class StatusBand extends VBox {
             i18n.bind(UiMsg.CMD_FREEZE),
             "icon-button",
             "flat");
-    headline = new HeadlineView(i18n);
-    whatToDo = Boxes.uncut(Buttons.of("what-to-do", i18n.bind(PlanMsg.TITLE), openAdvice));
-    statusRow = createStatusRow();
-    statusRow.widthProperty().subscribe(this::fitStatusRow);
-    getChildren().addAll(statusRow, createHeadlineRow());
-  }
-
-  private HBox createStatusRow() {
-    state.setMinWidth(USE_PREF_SIZE);
-    leader.setGraphic(new FontIcon(MaterialDesignC.CROWN));
-    writes.setTooltip(Tooltips.bound(i18n.bind(FrameMsg.WRITES_MEANS)));
-    VBox margins = Boxes.column("status-margins", quorum, tolerance);
-    HBox.setHgrow(margins, Priority.ALWAYS);
-    heal.setMinWidth(USE_PREF_SIZE);
     freeze.selectedProperty().bindBidirectional(display.frozenProperty());
-    freeze.setMinWidth(USE_PREF_SIZE);
-    return Boxes.row(
-        "status-answers", state, leader, quorumIndicator, margins, writes, freeze, heal);
-  }
-
-  private HBox createHeadlineRow() {
-    headline.visibleProperty().bind(alarm.visibleProperty().not());
-    StackPane words = new StackPane(headline, alarm);
-    words.setMinWidth(0);
-    words.setPrefWidth(0);
-    HBox.setHgrow(words, Priority.ALWAYS);
-    marks.setMinWidth(USE_PREF_SIZE);
-    action.getStyleClass().add("status-action");
-    HBox row = Boxes.row("status-sentence", marks, words, whatToDo, action);
-    row.setId("status-sentence");
-    return row;
-  }
-
-  private static Label label(String id) {
-    Label label = new Label();
-    label.setId(id);
-    label.setMinWidth(0);
-    return label;
-  }
-
-  private static Label pill(String id, Ikon icon) {
-    Label pill = new Label("", new FontIcon(icon));
-    pill.setId(id);
-    pill.getStyleClass().add("mark-pill");
-    return pill;
+    getChildren().addAll(states, words, alarm, whatToDo, heal, Boxes.uncut(freeze));
   }
 
   public void setNarrow(boolean narrow) {
@@ -136,14 +89,14 @@ public final class StatusBand extends VBox {
 
   /** Labels the window permanently with its role. */
   public void showRoleBadge(String id, MessageKey message, Ikon icon) {
-    Label mark = pill(id, icon);
-    mark.textProperty().bind(i18n.bind(message));
-    marks.getChildren().addFirst(mark);
+    Label mark = Boxes.uncut(Labels.withId(Labels.bound(i18n.bind(message), "mark-pill"), id));
+    mark.setGraphic(new FontIcon(icon));
+    line.getChildren().addFirst(mark);
   }
 
   /** Removes the freeze control, because a recording has a pause button. */
   public void hideFreeze() {
-    freeze.setVisible(false);
+    Labels.setShown(freeze, false);
   }
 
   /**
@@ -154,16 +107,13 @@ public final class StatusBand extends VBox {
    */
   public void show(
       ConsoleState shown, Headline news, RecoveryPlan plan, @Nullable Text replay, long nowNanos) {
-    show(StatusModel.of(shown));
-    headline.show(news, shown);
+    StatusModel model = StatusModel.of(shown);
+    showState(model);
+    line.show(model);
     alarm.show(display.latest(), nowNanos);
+    // An alarm of the running cluster is no sentence about the past.
+    headline.show(display.isLive() ? news.withAlarmOf(shown) : news);
     Labels.setShown(whatToDo, alarm.isVisible() || !plan.steps().isEmpty());
-    boolean offersStep = alarm.showWith(news) && (news.abnormal() || !alarm.isVisible());
-    SteadyButton.Offer offer =
-        plan.nextAction()
-            .filter(_ -> offersStep)
-            .map(step -> SteadyButton.Offer.of("headline-offer", step, actions, i18n))
-            .orElse(null);
     Text notNow =
         display.frozenProperty().get()
             ? Text.of(UiMsg.FROZEN_MARK, display.lagMicros() / 1_000_000L)
@@ -172,36 +122,16 @@ public final class StatusBand extends VBox {
     Labels.setShown(heal, !shown.ledger().hidden());
     ActionItem all = actions.healAll();
     heal.show(i18n, all);
-    fitStatusRow();
-    // A trainee must also acknowledge the alarms that have cleared.
-    boolean waits = alarm.isVisible() || (shown.ledger().hidden() && alarm.alarm() != null);
-    action.offer(waits && offer == null ? alarm.acknowledgement() : offer);
+    heal.pseudoClassStateChanged(IDLE, all.statusText().contains(Text.of(HealingMsg.PLAN_NOTHING)));
   }
 
-  /** A row that does not fit is set in smaller type, but is measured in the usual size. */
-  private void fitStatusRow() {
-    statusRow.pseudoClassStateChanged(CROWDED, false);
-    statusRow.applyCss();
-    statusRow.pseudoClassStateChanged(CROWDED, statusRow.prefWidth(-1) > statusRow.getWidth());
-    statusRow.applyCss();
-  }
-
-  private void show(StatusModel model) {
-    show(state, model.state(), model.tone());
+  private void showState(StatusModel model) {
+    state.setText(i18n.text(model.state()));
+    for (StatusModel.Tone each : StatusModel.Tone.values()) {
+      state.pseudoClassStateChanged(
+          PseudoClass.getPseudoClass(each.styleClass()), each == model.tone());
+    }
     level.setText(model.level() == null ? "" : i18n.text(model.level()));
     state.setTooltip(model.level() == null ? null : level);
-    leader.setText(i18n.text(model.leader()));
-    leader.pseudoClassStateChanged(LED, model.led());
-    quorumIndicator.show(model.pips(), i18n);
-    quorum.setText(i18n.text(model.quorum()));
-    Labels.showOrHide(tolerance, i18n, model.tolerance());
-    show(writes, model.writes(), model.writesTone());
-  }
-
-  private void show(Label label, Text text, StatusModel.Tone tone) {
-    label.setText(i18n.text(text));
-    for (StatusModel.Tone each : StatusModel.Tone.values()) {
-      label.pseudoClassStateChanged(PseudoClass.getPseudoClass(each.styleClass()), each == tone);
-    }
   }
 }

@@ -14,19 +14,20 @@ import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.reducer.ServiceJudge;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first row of the status band.
+ * The state and the quiet line of the status bar.
  *
  * @param level the service level with its age and cause, while it is reduced; otherwise null
- * @param led whether a leader is ready
  * @param tolerance the tolerance level while it is below Medium; otherwise null
  */
 record StatusModel(
@@ -34,8 +35,6 @@ record StatusModel(
     Tone tone,
     @Nullable Text level,
     Text leader,
-    boolean led,
-    Pips pips,
     Text quorum,
     @Nullable Text tolerance,
     Text writes,
@@ -59,14 +58,6 @@ record StatusModel(
     }
   }
 
-  /**
-   * The quorum as one pip for each voter.
-   *
-   * @param available how many work together; null when that is not known
-   * @param weak how many of those are no reserve, because they are damaged or slow
-   */
-  record Pips(int voters, int quorum, @Nullable Integer available, int weak) {}
-
   private record StateLabel(Text text, Tone tone) {
     StateLabel(Tone tone, FrameMsg key, Object... arguments) {
       this(Text.of(key, arguments), tone);
@@ -87,12 +78,6 @@ record StatusModel(
         word.tone,
         level(state),
         leader(service),
-        service.leader() != null && service.leaderReady(),
-        new Pips(
-            service.voters(),
-            service.quorum(),
-            known ? (Integer) service.available() : null,
-            Math.max(countDamagedVoters(state), service.margin() - Reserve.marginOf(state))),
         known ? quorum(state) : Text.of(FrameMsg.QUORUM_NOT_KNOWN),
         state
             .degradation()
@@ -175,26 +160,25 @@ record StatusModel(
     if (margin < 0) {
       return Text.of(UiMsg.QUORUM_LOST, -margin);
     }
-    int damaged = countDamagedVoters(state);
-    if (margin > 0 && damaged > 0) {
-      return Text.of(UiMsg.QUORUM_DAMAGED, damaged);
+    // A damaged node may still vote, but it is no reserve.
+    List<NodeId> damaged =
+        state.nodes().stream()
+            .filter(node -> node.canParticipate() && state.isDamaged(node))
+            .map(ObservedNode::node)
+            .toList();
+    if (margin > 0 && !damaged.isEmpty()) {
+      return Text.of(UiMsg.QUORUM_DAMAGED, Wording.of(damaged), damaged.size());
     }
     int reserve = Reserve.marginOf(state);
     if (reserve == 0) {
       return Text.of(UiMsg.QUORUM_NO_MARGIN);
     }
     // A trainee sees whom the leader hears, but not whether the followers reach each other.
-    return Text.of(
-        state.ledger().hidden() ? UiMsg.QUORUM_MARGIN_AT_MOST : UiMsg.QUORUM_MARGIN, reserve);
-  }
-
-  /** A damaged node may still vote, but it is no reserve. */
-  private static int countDamagedVoters(ConsoleState state) {
-    return (int)
-        state.nodes().stream()
-            .filter(ObservedNode::canParticipate)
-            .filter(state::isDamaged)
-            .count();
+    if (state.ledger().hidden()) {
+      return Text.of(UiMsg.QUORUM_MARGIN_AT_MOST, reserve);
+    }
+    boolean isWhole = reserve == state.service().voters() - state.service().quorum();
+    return Text.of(isWhole ? UiMsg.QUORUM_MARGIN : UiMsg.QUORUM_MARGIN_LEFT, reserve);
   }
 
   private static StateLabel writes(WriteCount count) {

@@ -76,16 +76,15 @@ class AlarmBoardTest {
 
   @Test
   void hidesBannerWithoutPendingAlarms() {
-    assertThat(AlarmBannerModel.of(AlarmSummary.NONE, 1)).isEmpty();
+    assertThat(AlarmBannerModel.of(AlarmSummary.NONE)).isEmpty();
     assertThat(
             AlarmBannerModel.of(
-                view(List.of(line(AlarmKind.REPLICA_LAGGING, 1, AlarmState.ACKNOWLEDGED)), false),
-                1))
+                view(List.of(line(AlarmKind.REPLICA_LAGGING, 1, AlarmState.ACKNOWLEDGED)), false)))
         .isEmpty();
   }
 
   @Test
-  void bannerShowsStartTimeAndPendingCount() {
+  void bannerShowsFirstWaitingAlarmAndPendingCount() {
     AlarmSummary alarms =
         view(
             List.of(
@@ -95,10 +94,9 @@ class AlarmBoardTest {
                 line(AlarmKind.REPLICA_LAGGING, 3, AlarmState.RETURNED)),
             false);
 
-    AlarmBannerModel banner = AlarmBannerModel.of(alarms, 17_400_000).orElseThrow();
+    AlarmBannerModel banner = AlarmBannerModel.of(alarms).orElseThrow();
 
     assertThat(banner.line().key().subject().id()).isEqualTo("n2");
-    assertThat(text(banner.since())).isEqualTo("alarm for 12 s");
     assertThat(text(Objects.requireNonNull(banner.more()))).isEqualTo("one more alarm");
     assertThat(banner.flood()).isNull();
   }
@@ -127,7 +125,7 @@ class AlarmBoardTest {
   }
 
   private static String bannerTitle(Facts facts) {
-    return text(AlarmBannerModel.of(facts.state().visibleAlarms(), 0).orElseThrow().title());
+    return text(AlarmBannerModel.of(facts.state().visibleAlarms()).orElseThrow().title());
   }
 
   @Test
@@ -135,7 +133,7 @@ class AlarmBoardTest {
     AlarmSummary alarms =
         view(List.of(line(AlarmKind.REPLICA_LAGGING, 3, AlarmState.RETURNED)), false);
 
-    assertThat(AlarmBannerModel.of(alarms, 99_000_000).orElseThrow().isShown()).isFalse();
+    assertThat(AlarmBannerModel.of(alarms).orElseThrow().isShown()).isFalse();
   }
 
   @ParameterizedTest

@@ -56,17 +56,15 @@ class StatusModelTest {
     StatusModel model = StatusModel.of(ConsoleState.BLANK);
     assertThat(model.tone()).isEqualTo(Tone.UNKNOWN);
     assertThat(model.writesTone()).isEqualTo(Tone.UNKNOWN);
-    assertThat(model.pips().available()).isNull();
   }
 
   @Test
   void stateLabelFollowsQuorum() {
     Facts facts = serving(5);
-    assertThat(row(facts)).isEqualTo("Up | n1 leads · term 1 | 2 nodes may fail");
+    assertThat(row(facts)).isEqualTo("Up | n1 leads in term 1 | can lose 2 nodes");
     assertThat(row(facts.killed(2).killed(3)))
-        .isEqualTo("At risk | n1 leads · term 1 | no node may fail");
-    assertThat(row(facts.killed(1))).isEqualTo("Down | No leader · term 1 | 1 more needed");
-    assertThat(StatusModel.of(facts.state()).pips()).isEqualTo(new StatusModel.Pips(5, 3, 2, 0));
+        .isEqualTo("At risk | n1 leads in term 1 | cannot lose another node");
+    assertThat(row(facts.killed(1))).isEqualTo("Down | No leader in term 1 | needs 1 more node");
   }
 
   @Test
@@ -117,22 +115,22 @@ class StatusModelTest {
   @Test
   void showsZeroLostOnlyWithLeaderButAlwaysShowsProvenLoss() {
     Facts facts = serving(5).add(new Fact.WritesCounted(4_729, 0L));
-    assertThat(writes(facts)).isEqualTo("4,729 written · 0 lost");
-    assertThat(writes(facts.killed(1))).isEqualTo("4,729 written · lost: not known");
+    assertThat(writes(facts)).isEqualTo("4,729 written, 0 lost");
+    assertThat(writes(facts.killed(1))).isEqualTo("4,729 written, losses not known");
     assertThat(writes(facts.add(new Fact.WritesCounted(4_730, 2L))))
-        .isEqualTo("4,730 written · 2 lost");
+        .isEqualTo("4,730 written, 2 lost");
   }
 
   @Test
   void namesRestoreInPlaceOfLostWrites() {
     assertThat(writes(serving(5).add(new Fact.WritesCounted(40, null, 90L, true))))
-        .isEqualTo("40 written · backup restored");
+        .isEqualTo("40 written, backup restored");
   }
 
   @Test
   void lossIsUnknownAfterSafetyViolation() {
     Facts twoLeadersOfOneTerm = serving(5).add(new Fact.WritesCounted(10, 0L)).ready(2, 1);
-    assertThat(writes(twoLeadersOfOneTerm)).isEqualTo("10 written · lost: not known");
+    assertThat(writes(twoLeadersOfOneTerm)).isEqualTo("10 written, losses not known");
   }
 
   @Test
@@ -189,7 +187,7 @@ class StatusModelTest {
         .startsWith("Clients are served. The replicas agree again.");
     StatusModel repaired = StatusModel.of(seenByTrainee(facts));
     assertThat(english(repaired.state())).isEqualTo("Up");
-    assertThat(english(repaired.writes())).isEqualTo("10 written · 0 lost");
+    assertThat(english(repaired.writes())).isEqualTo("10 written, 0 lost");
   }
 
   private static ConsoleState seenByTrainee(Facts facts) {
@@ -204,15 +202,13 @@ class StatusModelTest {
   void slowVoterIsNoReserve() {
     Facts facts =
         serving(5).killed(4).fault("f1", FaultKind.SLOW_DISK, 3, FaultPhase.VERIFIED, null);
-    assertThat(row(facts)).startsWith("At risk").endsWith("| no node may fail");
-    assertThat(StatusModel.of(facts.state()).pips().weak()).isOne();
+    assertThat(row(facts)).startsWith("At risk").endsWith("| cannot lose another node");
   }
 
   @Test
   void damagedVoterIsNoReserve() {
     Facts facts =
         serving(3).fault("f1", FaultKind.STATE, 3, FaultPhase.COMPLETED, null, "1 bit", "c1");
-    assertThat(row(facts)).endsWith("| 1 damaged voter");
-    assertThat(StatusModel.of(facts.state()).pips().weak()).isOne();
+    assertThat(row(facts)).endsWith("| n3 is damaged");
   }
 }

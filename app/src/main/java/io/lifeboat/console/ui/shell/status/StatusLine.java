@@ -1,0 +1,74 @@
+package io.lifeboat.console.ui.shell.status;
+
+import io.lifeboat.console.ui.kit.control.Boxes;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.Tooltips;
+import io.lifeboat.console.ui.kit.i18n.FrameMsg;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import javafx.css.PseudoClass;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import org.jspecify.annotations.Nullable;
+
+/** The quiet line below the headline: who leads, the reserve, and the writes. */
+final class StatusLine extends HBox {
+  private static final PseudoClass CROWDED = PseudoClass.getPseudoClass("crowded");
+
+  private final I18n i18n;
+  private final Label leader = part("status-leader");
+  private final Label quorum = part("status-quorum");
+  private final Label writes = part("status-writes");
+  private final Label tolerance = part("status-tolerance");
+  private @Nullable StatusModel shown;
+
+  StatusLine(I18n i18n) {
+    this.i18n = i18n;
+    getStyleClass().add("status-line");
+    setMinWidth(0);
+    leader.setGraphic(null);
+    writes.setTooltip(Tooltips.bound(i18n.bind(FrameMsg.WRITES_MEANS)));
+    getChildren().addAll(leader, quorum, writes, tolerance);
+    widthProperty().subscribe(this::fit);
+  }
+
+  private static Label part(String id) {
+    return Boxes.uncut(Labels.withId(new Label("", new Label("·")), id));
+  }
+
+  void show(StatusModel model) {
+    if (model.equals(shown) && i18n.text(model.leader()).equals(leader.getText())) {
+      return;
+    }
+    shown = model;
+    leader.setText(i18n.text(model.leader()));
+    quorum.setText(i18n.text(model.quorum()));
+    writes.setText(i18n.text(model.writes()));
+    Labels.setTroubled(writes, model.writesTone() == StatusModel.Tone.DOWN);
+    tolerance.setText(model.tolerance() == null ? "" : i18n.text(model.tolerance()));
+    fit();
+  }
+
+  /** A line that is too long gets smaller type, and then loses what the pages also show. */
+  private void fit() {
+    Labels.setShown(tolerance, !tolerance.getText().isEmpty());
+    showLeader(true);
+    pseudoClassStateChanged(CROWDED, false);
+    pseudoClassStateChanged(CROWDED, isTooLong());
+    showLeader(!isTooLong());
+    if (isTooLong()) {
+      Labels.setShown(tolerance, false);
+    }
+  }
+
+  /** No dot stands before the first part. */
+  private void showLeader(boolean isShown) {
+    Labels.setShown(leader, isShown);
+    quorum.setContentDisplay(isShown ? ContentDisplay.LEFT : ContentDisplay.TEXT_ONLY);
+  }
+
+  private boolean isTooLong() {
+    applyCss();
+    return getWidth() > 0 && computePrefWidth(-1) > getWidth();
+  }
+}
