@@ -49,7 +49,7 @@ class AlarmsTest extends GuiTest {
     assertThat(isThere("alarm-banner")).isFalse();
     loseTwo();
     await("the banner", () -> isThere("alarm-banner"));
-    await("its words", () -> textOf("headline").equals("No other node may fail."));
+    await("its words", () -> textOf("headline").equals("The cluster cannot lose another node."));
     assertThat(banner()).contains("Priority: Urgent");
     click("show-alarms");
     await(

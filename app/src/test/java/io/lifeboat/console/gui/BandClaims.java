@@ -11,6 +11,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.headline.PromisedReserve;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.MessageKey;
@@ -94,7 +95,10 @@ final class BandClaims {
     claim(HeadlineMsg.CLIENTS_SERVED, it -> served && recent.fromReplica() == 0);
     claim(
         HeadlineMsg.CLIENTS_SERVED_AGAIN,
-        it -> served && state.client().account().total().counts().notServed() > 0);
+        it ->
+            served
+                && state.timeline().clients().closedIntervals().stream()
+                    .anyMatch(period -> period.value() == ClientAvailability.UNAVAILABLE));
     claim(HeadlineMsg.CLIENTS_STALE, it -> served && recent.fromReplica() > 0);
     claim(
         HeadlineMsg.CLIENTS_SHARE,
@@ -157,7 +161,11 @@ final class BandClaims {
     String pattern = Pattern.quote(sample.replace(".0 ", " "));
     for (int i = 0; i < ARGUMENTS.length; i++) {
       String any =
-          message == HeadlineMsg.FAULT_ACTIVE || message == HealingMsg.DONE ? ".+" : "n?[\\d,.]+";
+          message == HeadlineMsg.FAULT_ACTIVE
+                  || message == HeadlineMsg.CLIENTS_SERVED_AGAIN
+                  || message == HealingMsg.DONE
+              ? ".+"
+              : "n?[\\d,.]+";
       pattern = pattern.replace(ARGUMENTS[i].toString(), "\\E(?<a" + i + ">" + any + ")\\Q");
     }
     Pattern sentence = Pattern.compile("(?<=^|\\. |。|。 )" + pattern + "(?=$|(?<=[.。]))");

@@ -1,6 +1,5 @@
 package io.lifeboat.console.gui;
 
-
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;

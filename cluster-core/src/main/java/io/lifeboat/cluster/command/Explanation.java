@@ -29,6 +29,7 @@ public enum Explanation implements Template {
   PAXOS_OWN_RECORDS(
       "each Paxos node writes different records, so they cannot be compared or copied; scan or"
           + " rebuild the node instead"),
+  NO_SNAPSHOT_YET("the node has no snapshot yet; compact its log first"),
   PAXOS_NO_SNAPSHOT("the file has no intact snapshot; a Paxos node writes its first one at 2 MiB"),
   PAXOS_NO_PROMISE("the file has no intact record of a promise"),
   PAXOS_NO_RECORD("the file has no intact record for slot {0#}"),
@@ -199,6 +200,7 @@ public enum Explanation implements Template {
   IS_FROZEN("{0} is frozen"),
   IS_STARTING("{0} is still starting"),
   DOES_NOT_ANSWER("{0} does not answer"),
+  HANGS_SO_KILL("{0}, so it cannot stop gracefully: kill it and start it again"),
   ALREADY_RUNNING("{0} is already up"),
   STOPPING("{0} is stopping"),
   COMPACTING("{0} is compacting"),

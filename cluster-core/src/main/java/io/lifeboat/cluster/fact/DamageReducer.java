@@ -13,6 +13,7 @@ import io.lifeboat.cluster.quorum.FileVerdict;
 import io.lifeboat.cluster.quorum.InjectedDamage;
 import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.cluster.quorum.KnownDamage;
+import io.lifeboat.cluster.quorum.StateVerdict;
 
 /** Follows damage from its injection to its repair. */
 final class DamageReducer {
@@ -74,12 +75,17 @@ final class DamageReducer {
         !known.injected().stream().map(InjectedDamage::node).toList().containsAll(f.nodes());
     KnownDamage next = known;
     for (NodeId node : f.nodes()) {
+      // A comparison that follows the one that found the damage has also started after it.
+      StateVerdict last = known.stateOf(node);
+      boolean wasOutvoted =
+          last.integrity() == Integrity.DAMAGED
+              && last.changedKey() == null
+              && last.index() < f.index();
+      long startedMicros = wasOutvoted ? at : at - COMPARISON_MICROS;
       next =
           next.withState(node, state -> state.withComparison(Integrity.INTACT, f.index()))
               .withoutInjected(
-                  node,
-                  left ->
-                      hasWitness && left.isInMemory() && left.atMicros() < at - COMPARISON_MICROS);
+                  node, left -> hasWitness && left.isInMemory() && left.atMicros() < startedMicros);
     }
     return next;
   }

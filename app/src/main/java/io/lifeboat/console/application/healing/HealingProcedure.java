@@ -5,7 +5,6 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.healing.Deviation.Kind;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -194,18 +193,12 @@ public final class HealingProcedure {
 
   /** Whether a fault was injected after its start. It reverts faults only once. */
   public boolean isOvertaken(ConsoleState state) {
-    return hasFaultSince(startedMicros, state);
+    return state.timeline().hasFaultSince(startedMicros);
   }
 
   /** Whether a fault was injected after it unlocked them or finished. That one is meant to stay. */
   public boolean isSuperseded(ConsoleState state) {
-    return hasFaultSince(Math.min(unlockedMicros, finishedMicros), state);
-  }
-
-  /** Ended faults count too, because one that damages data ends at once. */
-  private static boolean hasFaultSince(long micros, ConsoleState state) {
-    return state.timeline().faultsWithin(micros, Long.MAX_VALUE).stream()
-        .anyMatch(fault -> fault.fromMicros() > micros && fault.phase() != FaultPhase.FAILED);
+    return state.timeline().hasFaultSince(Math.min(unlockedMicros, finishedMicros));
   }
 
   public boolean hasGivenCommands() {

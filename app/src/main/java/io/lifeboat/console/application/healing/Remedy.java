@@ -23,7 +23,6 @@ import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.LinkFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
-import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.Collections;
@@ -192,10 +191,7 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
     if (fault.kind() == FaultKind.ISOLATE) {
       return Text.of(PlanMsg.SIGN_ISOLATED, fault.targets().getFirst());
     }
-    Text name = FaultKindNames.noun(fault.kind(), fault.targets());
-    return fault.evidence() == null
-        ? Text.of(PlanMsg.SIGN_FAULT, name)
-        : Text.of(PlanMsg.SIGN_FAULT_SEEN, name, Phrases.toText(fault.evidence()));
+    return Text.of(PlanMsg.SIGN_FAULT, FaultKindNames.noun(fault.kind(), fault.targets()));
   }
 
   /** Whether the cause acts on this node, or on one of its links. */

@@ -19,6 +19,10 @@ public record DamageProgress(
     @Nullable Long foundMicros,
     Fact.@Nullable ReplicasDiffer vote,
     @Nullable Long repairedMicros) {
+  public boolean hasFoundDamageOf(NodeId node) {
+    return foundMicros != null && repairedMicros == null && damage.node().equals(node);
+  }
+
   DamageProgress next(Fact fact, long atMicros) {
     if (repairedMicros != null || fact instanceof Fact.Level) {
       return this;

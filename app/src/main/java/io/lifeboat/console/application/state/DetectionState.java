@@ -146,6 +146,23 @@ public record DetectionState(
     return suspected;
   }
 
+  /**
+   * Whether replicas differ and it is not known which are right. One whose own checksum has found a
+   * changed value is wrong without a vote.
+   */
+  public boolean isUndecided() {
+    return difference != null
+        && difference.suspects().isEmpty()
+        && difference.groups().stream()
+                .filter(group -> group.nodes().stream().anyMatch(node -> !hasChangedValue(node)))
+                .count()
+            != 1;
+  }
+
+  public boolean hasChangedValue(NodeId node) {
+    return stateOf(node).changedKey() != null;
+  }
+
   /** Whether this node has known damage that is not repaired. */
   public boolean isDamaged(NodeId node) {
     return damage.isDetected(node);

@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.state;
 
-import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -104,9 +103,7 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
             .mapToInt(each -> Collections.frequency(witnesses, each))
             .max()
             .orElseThrow();
-    Fact.ReplicasDiffer difference = state.detection().difference();
-    if (most < Quorum.of(state.members().voters().size())
-        || (difference != null && difference.suspects().isEmpty())) {
+    if (most < Quorum.of(state.members().voters().size()) || state.detection().isUndecided()) {
       return Standing.DISPUTED;
     }
     return same == most ? Standing.AGREES : Standing.DIFFERS;

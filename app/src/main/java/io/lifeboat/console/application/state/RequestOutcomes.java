@@ -28,6 +28,12 @@ public final class RequestOutcomes {
 
   public static Outcome explain(
       @Nullable Command command, Outcome outcome, Topology topology, FaultsState ledger) {
+    boolean stops =
+        command instanceof OperatorCommand.StopNode
+            || command instanceof OperatorCommand.RestartNode;
+    if (stops && outcome instanceof Outcome.Fail fail && isHung(fail.explanation())) {
+      return new Outcome.Fail(fail.reason(), Explanation.HANGS_SO_KILL.of(fail.explanation()));
+    }
     boolean usesGateway =
         command instanceof OperatorCommand.ClientWrite
             || command instanceof OperatorCommand.ClientRead;
@@ -40,6 +46,11 @@ public final class RequestOutcomes {
       case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), reason);
       case Outcome.Info _ -> new Outcome.Info(reason);
     };
+  }
+
+  /** Whether this reason says that a node's process runs but does not respond. */
+  public static boolean isHung(Phrase reason) {
+    return reason.is(Explanation.IS_FROZEN) || reason.is(Explanation.DOES_NOT_ANSWER);
   }
 
   /** The reason to show for a request through the gateway. */

@@ -1,6 +1,5 @@
 package io.lifeboat.console.cli.etcd;
 
-import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -8,6 +7,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.etcd.EtcdEnvironment;
 import io.lifeboat.console.application.etcd.EtcdRequests;
+import io.lifeboat.console.application.state.RequestOutcomes;
 import io.lifeboat.console.application.terminal.TerminalReply;
 import io.lifeboat.console.application.terminal.TerminalRequest;
 import io.lifeboat.console.application.text.DeploymentMsg;
@@ -181,9 +181,7 @@ public final class EtcdCommands {
       terminal
           .err()
           .println(messages.get(DeploymentMsg.PLAIN, Phrases.toText(outcome.explanation())));
-      if (asked == Action.STOP
-          && (outcome.explanation().is(Explanation.IS_FROZEN)
-              || outcome.explanation().is(Explanation.DOES_NOT_ANSWER))) {
+      if (asked == Action.STOP && RequestOutcomes.isHung(outcome.explanation())) {
         terminal.err().println(messages.get(EtcdMsg.KILL_INSTEAD, node));
       }
       return outcome instanceof Outcome.Fail ? ExitCode.BROKEN : ExitCode.NOT_KNOWN;

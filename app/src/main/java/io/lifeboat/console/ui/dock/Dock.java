@@ -120,7 +120,7 @@ public final class Dock {
    * @param isEventful whether something happened a moment ago
    */
   public void update(boolean isEventful) {
-    int active = context.display().latest().visibleAlarms().active().size();
+    int active = context.display().latest().visibleAlarms().unclearedCount();
     tabs.setBadge(ALARMS, active == 0 ? "" : context.i18n().number((double) active, 0));
     clients.setFastRefresh(isEventful);
   }

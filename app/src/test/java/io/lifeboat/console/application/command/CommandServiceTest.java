@@ -513,7 +513,7 @@ class CommandServiceTest {
             Facts.healthy(2),
             new RollingRestart(0),
             FailReason.UNSAFE,
-            "No other node may fail now, so a rolling restart is not" + " possible."),
+            "The cluster cannot lose another node now, so a rolling restart is not" + " possible."),
         Arguments.of(
             Facts.healthy(5).killed(2),
             new RollingRestart(0),

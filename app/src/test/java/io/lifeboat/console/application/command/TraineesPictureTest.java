@@ -80,7 +80,7 @@ class TraineesPictureTest {
     assertThat(preview(new OperatorCommand.StopNode(NodeId.of(3)), picture))
         .contains("quorum is lost");
     assertThat(preview(new OperatorCommand.StopNode(NodeId.of(5)), picture))
-        .contains("the quorum holds, but no other node may fail");
+        .contains("the quorum holds, but the cluster cannot lose another node");
   }
 
   @Test

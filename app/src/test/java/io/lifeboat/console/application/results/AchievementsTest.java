@@ -52,7 +52,7 @@ class AchievementsTest {
         .extracting(each -> each.drill().id())
         .containsExactly("thunderstorm", FIRST);
     assertThat(achieved.learnt().getFirst().sentence(Language.ENGLISH))
-        .isEqualTo("A majority of five is three, so two nodes may fail.");
+        .isEqualTo("A majority of five is three, so the cluster can lose two nodes.");
     assertThat(achieved.learnt().getFirst().sentence(Language.CHINESE)).matches("[^。]+。");
   }
 

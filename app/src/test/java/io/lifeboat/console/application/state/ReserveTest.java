@@ -79,7 +79,7 @@ class ReserveTest {
 
     assertThat(state.alarms().active())
         .map(alarm -> Messages.strict(Language.ENGLISH).format(alarm.title()))
-        .contains("n4 is down, no other node may fail");
+        .contains("n4 is down, and the cluster cannot lose another node");
     assertThat(forecast.reserve().isQuorumSlow(forecast.after())).isTrue();
   }
 }

@@ -156,7 +156,7 @@ class DrillCommandTest extends ConsoleCommandTest {
     assertThat(out.toString())
         .contains("Respond to your first alarm (the-leader-dies, seed 7)")
         .contains("The drill ended because all assigned tasks have finished.")
-        .containsSubsequence("Checklist", "One node may fail (met)", "Task")
+        .containsSubsequence("Checklist", "The cluster can lose one node (met)", "Task")
         .contains("Clients without service: 0.0 s");
     assertThat(out.toString().lines())
         .anyMatch(

@@ -54,11 +54,11 @@ class RehearseCommandTest extends ConsoleCommandTest {
             "Doing nothing",
             "(node-down)",
             "Clients",
-            "One node may fail (not met)",
+            "The cluster can lose one node (not met)",
             "Stopped after",
             "Not passed",
             "succeeded",
-            "One node may fail (met)",
+            "The cluster can lose one node (met)",
             "The drill works");
   }
 

@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.storage.journal;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.storage.datadir.FileLease;
+import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -106,7 +108,7 @@ public final class FileCorruptor {
                 snapshot.file(), null, begin, Math.max(1, header.length()), 1, new Random(seed));
       }
     }
-    throw new IOException("there is no complete snapshot in " + directory);
+    throw new ExplainedIOException(Explanation.NO_SNAPSHOT_YET.of());
   }
 
   /** Flips a bit in a field of a segment's header that the engine reads. */

@@ -85,6 +85,11 @@ public record AlarmSummary(
     return List.copyOf(actions);
   }
 
+  /** How many alarms are about the present. */
+  public int unclearedCount() {
+    return (int) active.stream().filter(line -> line.clearedMicros() == null).count();
+  }
+
   /** How many alarms need an acknowledgement. */
   public int unacknowledgedCount() {
     return (int) active.stream().filter(line -> line.state().needsAcknowledgement()).count();

@@ -74,7 +74,7 @@ final class SignalCollector {
             ? null
             : margin == 0
                 ? Text.of(AlarmMsg.NODE_DOWN_NO_MARGIN, node)
-                : Text.of(AlarmMsg.NODE_DOWN_MARGIN, node, margin);
+                : AlarmKind.NODE_DOWN.title(key.subject());
     put(key, Math.max(startMicros(key), settledMicros), Signal.NO_END, seen);
   }
 

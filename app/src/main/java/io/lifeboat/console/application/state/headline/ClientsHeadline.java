@@ -5,15 +5,15 @@ import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
-import java.util.List;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Says what clients get at this moment. */
 final class ClientsHeadline {
-  private static final long SECOND_MICROS = 1_000_000;
-
-  /** For this long after the last failure, the sentence says how long the failures lasted. */
+  /** For this long after an outage, the sentence says how long it lasted. */
   private static final long RECALL_MICROS = 30_000_000;
 
   private ClientsHeadline() {}
@@ -56,10 +56,9 @@ final class ClientsHeadline {
     if (recent.counts().fromReplica() > 0) {
       return Text.of(HeadlineMsg.CLIENTS_STALE);
     }
-    long seconds = failingMicros(state) / SECOND_MICROS;
-    return seconds == 0
-        ? Text.of(HeadlineMsg.CLIENTS_SERVED)
-        : Text.of(HeadlineMsg.CLIENTS_SERVED_AGAIN, seconds);
+    return lastOutage(state)
+        .map(length -> Text.of(HeadlineMsg.CLIENTS_SERVED_AGAIN, length))
+        .orElse(Text.of(HeadlineMsg.CLIENTS_SERVED));
   }
 
   /** Replicas may answer in place of the leader, and they answer local reads anyway. */
@@ -76,28 +75,15 @@ final class ClientsHeadline {
   }
 
   /**
-   * The length of the last period with failures; 0 if it is long ago, or was the cluster's start.
+   * As the timeline shows it. After a later fault, it would be taken for the effect of that one.
    */
-  private static long failingMicros(ConsoleState state) {
-    List<ServiceAccount.Slot> slots = state.client().account().slots();
-    long length = 0;
-    long calm = 0;
-    for (int place = slots.size() - 1; place >= 0; place--) {
-      ServiceAccount.Slot slot = slots.get(place);
-      if (length == 0
-          ? slot.fromMicros() < state.nowMicros() - RECALL_MICROS
-          : calm > RecentService.WINDOW_MICROS) {
-        return length;
-      }
-      if (slot.requests().counts().notServed() > 0) {
-        if (place == 0) {
-          return 0;
-        }
-        length += length == 0 ? ServiceAccount.SLOT_MICROS : calm;
-        calm = 0;
-      }
-      calm += RecentService.stepMicros(slots, place);
-    }
-    return length;
+  private static Optional<Duration> lastOutage(ConsoleState state) {
+    long now = state.nowMicros();
+    return state.timeline().clients().within(now - RECALL_MICROS, now).reversed().stream()
+        .filter(period -> period.value() == ClientAvailability.UNAVAILABLE)
+        .findFirst()
+        .filter(outage -> !state.timeline().hasFaultSince(outage.endMicros(now)))
+        .map(outage -> Duration.ofNanos((outage.endMicros(now) - outage.fromMicros()) * 1_000))
+        .filter(length -> length.toSeconds() > 0);
   }
 }

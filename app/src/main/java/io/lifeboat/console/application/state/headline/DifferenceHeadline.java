@@ -41,6 +41,7 @@ final class DifferenceHeadline {
     MessageKey key = event.title().key();
     return detection.difference() == null
         && (key == DetectionMsg.REPLICAS_DIFFER
+            || key == DetectionMsg.REPLICAS_DIFFER_CHANGED
             || key == DetectionMsg.REPLICAS_CANNOT_TELL
             || key == DetectionMsg.KEYS_DIFFER);
   }

@@ -12,6 +12,7 @@ import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
+import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ServiceState;
 import io.lifeboat.console.application.state.ServiceStatus;
@@ -301,7 +302,9 @@ public record Headline(
   // Damage
 
   private static Headline ofDamage(InjectedDamage damage, ConsoleState state) {
-    boolean detected = state.detection().isDamaged(damage.node());
+    boolean isSuspect = state.detection().isDamaged(damage.node());
+    DamageProgress progress = state.detection().replicas().damage();
+    boolean detected = isSuspect || (progress != null && progress.hasFoundDamageOf(damage.node()));
     HeadlineMsg onDisk =
         damage.kind() == FaultKind.WIPED_DISK ? HeadlineMsg.DISK_WIPED : HeadlineMsg.FILES_CHANGED;
     Text what = Text.of(damage.isInMemory() ? HeadlineMsg.MEMORY_CHANGED : onDisk, damage.node());
@@ -310,7 +313,7 @@ public record Headline(
             what, Text.of(detected ? HeadlineMsg.DETECTED : HeadlineMsg.NOT_DETECTED)),
         damage.atMicros(),
         true,
-        detected ? damage.node() : null);
+        isSuspect ? damage.node() : null);
   }
 
   // Other events

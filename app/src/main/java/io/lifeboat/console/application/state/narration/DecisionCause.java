@@ -33,7 +33,9 @@ public final class DecisionCause {
       Text byPolicy =
           basis.before() == null
               ? Text.of(DegradationMsg.WHY_NEW_RULES)
-              : Text.of(DegradationMsg.WHY_POLICY, describeChanges(basis, basis.before()));
+              : basis.inputs().isEmpty()
+                  ? Text.of(DegradationMsg.WHY_NO_SINGLE_INPUT)
+                  : Text.of(DegradationMsg.WHY_POLICY, describeChanges(basis, basis.before()));
       return changes.stream().anyMatch(change -> change.cause() == TreatmentCause.SWITCH)
           ? Text.of(DegradationMsg.WHY_PARTLY_SWITCH, byPolicy)
           : byPolicy;
@@ -62,9 +64,6 @@ public final class DecisionCause {
 
   /** "the queue went from 198 to 231 requests", "no leader is known". */
   private static List<Text> describeChanges(DecisionBasis basis, Health before) {
-    if (basis.inputs().isEmpty()) {
-      return List.of(Text.of(DegradationMsg.SEVERAL_INPUTS_CHANGED));
-    }
     return basis.inputs().stream()
         .map(
             input ->
@@ -83,9 +82,6 @@ public final class DecisionCause {
    * outdated, so only a condition that still holds is quoted.
    */
   public static List<Text> describeInputs(DecisionBasis basis, Health now) {
-    if (basis.inputs().isEmpty()) {
-      return List.of(Text.of(DegradationMsg.SEVERAL_INPUTS));
-    }
     return basis.inputs().stream()
         .map(
             input ->

@@ -149,11 +149,12 @@ public final class DegradationFormatter {
     return CONSEQUENCES.text(consequence);
   }
 
-  /** The state of the circuit breaker, which is unknown while the gateway reports none. */
-  public static Text breakerState(@Nullable BreakerView breaker) {
-    return breaker == null
-        ? Text.of(DegradationMsg.BREAKER_UNKNOWN)
-        : BREAKER_STATES.text(breaker.state());
+  /** A closed breaker is the normal case, and is easily read as one that blocks requests. */
+  public static Text withOpenBreaker(@Nullable BreakerView breaker, Text sentence) {
+    return breaker == null || breaker.state() == BreakerState.CLOSED
+        ? sentence
+        : Wording.joinSentences(
+            Text.of(DegradationMsg.BREAKER_NOW, BREAKER_STATES.text(breaker.state())), sentence);
   }
 
   /** The rules of a circuit breaker, in sentences. */

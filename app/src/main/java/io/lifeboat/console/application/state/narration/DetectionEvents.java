@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
+import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
@@ -86,6 +87,16 @@ final class DetectionEvents {
   static EventText replicasDiffer(NarrationContext context, Fact.ReplicasDiffer f) {
     Set<NodeId> all = new TreeSet<>();
     f.groups().forEach(group -> all.addAll(group.nodes()));
+    DetectionState detection = context.after().detection();
+    if (f.suspects().isEmpty() && !detection.isUndecided()) {
+      List<NodeId> wrong = all.stream().filter(detection::hasChangedValue).toList();
+      return EventText.of(
+          Category.DETECTION,
+          Severity.ABNORMAL,
+          Text.of(DetectionMsg.REPLICAS_DIFFER_CHANGED, f.index(), Wording.of(wrong)),
+          Text.of(DetectionMsg.REPLICAS_DIFFER_CHANGED_WHY),
+          wrong);
+    }
     if (f.suspects().isEmpty()) {
       return EventText.of(
           Category.DETECTION,

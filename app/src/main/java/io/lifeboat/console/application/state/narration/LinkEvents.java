@@ -37,7 +37,7 @@ final class LinkEvents {
     Text title =
         group.links().size() == 1
             ? Text.of(FactsMsg.LINK_HEALED, Wording.of(f.from()), Wording.of(f.to()))
-            : Text.of(FactsMsg.LINKS_HEALED, LinkFormatter.of(group.links()), group.links().size());
+            : Text.of(FactsMsg.LINKS_HEALED, LinkFormatter.of(group.links()));
     Text reason = Text.of(FactsMsg.LINK_HEALED_WHY, describeReachability(context, group.links()));
     return event(context, group, Severity.NORMAL, title, reason);
   }

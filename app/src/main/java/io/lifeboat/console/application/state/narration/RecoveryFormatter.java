@@ -9,6 +9,8 @@ import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Names for damage, its detection and its repair. */
@@ -19,6 +21,8 @@ public final class RecoveryFormatter {
       KeysByName.of(FileDamage.class, DetectionMsg.class, "damage-*");
   private static final KeysByName<RepairKind> REPAIRS =
       KeysByName.of(RepairKind.class, DetectionMsg.class, "repair-*");
+
+  private static final Pattern CHECKSUM = Pattern.compile("\\p{XDigit}{8,}");
 
   private RecoveryFormatter() {}
 
@@ -65,6 +69,14 @@ public final class RecoveryFormatter {
               orDash(finding.stored()),
               orDash(finding.computed()));
     };
+  }
+
+  /**
+   * Whether both of its values are checksums. Others describe a file, such as its term and vote.
+   */
+  public static boolean hasChecksums(Finding finding) {
+    return Stream.of(finding.stored(), finding.computed())
+        .allMatch(value -> value != null && CHECKSUM.matcher(value).matches());
   }
 
   private static String orDash(@Nullable String checksum) {

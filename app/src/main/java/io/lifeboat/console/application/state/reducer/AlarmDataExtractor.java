@@ -122,13 +122,12 @@ final class AlarmDataExtractor {
 
   private static DamageConditions damage(ConsoleState state) {
     DetectionState detection = state.detection();
-    Fact.ReplicasDiffer difference = detection.difference();
     return new DamageConditions(
         nodes(state, node -> detection.filesOf(node.node()).isDamaged()),
         nodes(state, node -> node.status() == NodeStatus.QUARANTINED),
         nodes(state, node -> detection.filesOf(node.node()).isDiskEmpty()),
         nodes(state, node -> detection.stateOf(node.node()).integrity() == Integrity.DAMAGED),
-        difference != null && difference.suspects().isEmpty(),
+        detection.isUndecided(),
         nodes(state, node -> hasRepairFailed(detection.repairs().get(node.node()))),
         state.switchesOn().contains(SwitchName.SCRUBBING) ? scannedMicros(state) : NodeMap.empty());
   }

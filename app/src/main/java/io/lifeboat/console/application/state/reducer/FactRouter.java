@@ -85,7 +85,11 @@ record FactRouter(StateBuilder builder) {
           Fact.SpaceAlarm _,
           Fact.StoreAlarm _ ->
           onExternalFact(record.fact());
-      case Fact.NodeFrozen _, Fact.NodeUnfrozen _, Fact.NodeAnswering _, Fact.TermAdvanced _ -> {}
+      case Fact.NodeFrozen _,
+          Fact.NodeUnfrozen _,
+          Fact.NodeAnswering _,
+          Fact.TermAdvanced _,
+          Fact.ConfigurationChanged _ -> {}
       case Fact.RoleChanged f -> RaftReducer.onRoleChanged(builder, f);
       case Fact.LeaderElected f -> RaftReducer.onLeaderElected(builder, f);
       case Fact.LeaderReady f -> RaftReducer.onLeaderReady(builder, f);
@@ -111,7 +115,6 @@ record FactRouter(StateBuilder builder) {
         // It appears only in a debrief.
       }
       case Fact.RecordWithheld f -> builder.addMark(TimelineMark.Kind.DAMAGE, f.node());
-      case Fact.ConfigurationChanged f -> RaftReducer.onConfigurationChanged(builder, f);
       case Fact.MessageUnanswered f -> VotesReducer.onNoResponse(builder, f);
       case Fact.MessagesInFlight f ->
           builder.links = LinksReducer.onMessagesInFlight(builder.links, f);

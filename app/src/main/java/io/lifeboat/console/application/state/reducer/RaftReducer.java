@@ -61,10 +61,4 @@ final class RaftReducer {
     builder.logs = LogsReducer.onLogCompacted(builder.logs, f);
     builder.addMark(TimelineMark.Kind.COMPACTION, f.node());
   }
-
-  static void onConfigurationChanged(StateBuilder builder, Fact.ConfigurationChanged f) {
-    if (f.index() > 0) {
-      builder.addMark(TimelineMark.Kind.CONFIGURATION, f.node());
-    }
-  }
 }

@@ -8,10 +8,13 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FailoverTracker;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.KnownDamage;
+import io.lifeboat.cluster.quorum.MemberConfiguration;
+import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,12 +82,21 @@ final class ReducerStep {
     builder.cluster = before.next(record.fact(), builder.at);
     builder.structureChanged |=
         builder.cluster.nodes() != before.nodes() || builder.cluster.members() != before.members();
+    if (record.fact() instanceof Fact.ConfigurationChanged f && isChange(f, before.members())) {
+      builder.addMark(TimelineMark.Kind.CONFIGURATION, f.node());
+    }
     KnownDamage damage = builder.cluster.damage();
     if (damage != before.damage()) {
       builder.structureChanged = true;
       builder.detection = DetectionReducer.withDamage(builder.detection, damage);
       builder.ledger = FaultLedgerReducer.withDamage(builder.ledger, damage.injected());
     }
+  }
+
+  /** A node that restarts reports the members that it already had. */
+  private static boolean isChange(Fact.ConfigurationChanged f, Membership before) {
+    MemberConfiguration own = before.reported().getOrDefault(f.node(), before.current());
+    return f.index() > 0 && !Set.copyOf(own.members()).equals(Set.copyOf(f.members()));
   }
 
   /** The state after all facts so far. */

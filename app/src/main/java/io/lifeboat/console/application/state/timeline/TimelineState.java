@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.timeline;
 
 import io.lifeboat.cluster.collect.Chronicle;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -121,6 +122,12 @@ public record TimelineState(
     found.removeIf(fault -> fault.fromMicros() > toMicros);
     found.sort(Comparator.comparingLong(FaultSpan::fromMicros));
     return found;
+  }
+
+  /** Ended faults count too, because one that damages data ends at once. */
+  public boolean hasFaultSince(long micros) {
+    return faultsWithin(micros, Long.MAX_VALUE).stream()
+        .anyMatch(fault -> fault.fromMicros() > micros && fault.phase() != FaultPhase.FAILED);
   }
 
   /** The marks in this range, in the order of their facts. */

@@ -140,12 +140,12 @@ final class FilesCard extends Card {
             switch (condition) {
               case INTACT -> "✓";
               case DAMAGED -> "✗";
-              case MISSING -> "–";
+              case MISSING, NONE_YET -> "–";
               case NOT_KNOWN -> "?";
             });
     Labels.setTroubled(file, condition == Condition.DAMAGED);
     file.pseudoClassStateChanged(
-        ABSENT, condition == Condition.MISSING || condition == Condition.NOT_KNOWN);
+        ABSENT, condition != Condition.INTACT && condition != Condition.DAMAGED);
     file.setAccessibleText(file.getText() + ": " + i18n.text(condition.word));
   }
 }

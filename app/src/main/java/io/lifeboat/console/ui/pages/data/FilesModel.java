@@ -30,6 +30,7 @@ record FilesModel(ObservedNode node, NodeScans files) {
     INTACT(DetectionPanelMsg.FILES_INTACT),
     DAMAGED(DetectionPanelMsg.FILES_DAMAGED),
     MISSING(DetectionPanelMsg.FILES_MISSING),
+    NONE_YET(DetectionPanelMsg.FILES_NONE_YET),
     NOT_KNOWN(DetectionPanelMsg.FILES_NOT_KNOWN);
 
     final DetectionPanelMsg word;
@@ -65,7 +66,10 @@ record FilesModel(ObservedNode node, NodeScans files) {
   }
 
   Condition condition(FilePart part) {
-    return conditionIf(damage().anyMatch(found -> found.part() == part));
+    Condition condition = conditionIf(damage().anyMatch(found -> found.part() == part));
+    Fact.NodeScrubbed scan = files.scan();
+    boolean isAbsent = part == FilePart.SNAPSHOT && scan != null && scan.snapshotIndex() == 0;
+    return condition == Condition.INTACT && isAbsent ? Condition.NONE_YET : condition;
   }
 
   private Condition conditionIf(boolean damaged) {
@@ -81,7 +85,7 @@ record FilesModel(ObservedNode node, NodeScans files) {
   /** The first damage that has a stored and a computed checksum. */
   Optional<Finding> mismatch() {
     return damage()
-        .filter(found -> !files.isDiskEmpty() && found.stored() != null && found.computed() != null)
+        .filter(found -> !files.isDiskEmpty() && RecoveryFormatter.hasChecksums(found))
         .findFirst();
   }
 

@@ -17,7 +17,6 @@ import io.lifeboat.console.application.state.DegradationState.PolicyState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
-import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
@@ -143,11 +142,8 @@ final class DegradationTexts {
             figures.inFlightLimit(),
             figures.retryBudget()));
     lines.add(
-        Wording.joinSentences(
-            Text.of(
-                DegradationPanelMsg.GATEWAY_BREAKER,
-                DegradationFormatter.breakerState(figures.breaker())),
-            DegradationFormatter.describeBreakerRules(figures.breaker())));
+        DegradationFormatter.withOpenBreaker(
+            figures.breaker(), DegradationFormatter.describeBreakerRules(figures.breaker())));
     return lines;
   }
 

@@ -117,6 +117,7 @@ final class SwitchLine {
     return switch (cause) {
       case POLICY ->
           findBasis(degradeSwitch, degradation)
+              .filter(basis -> !basis.inputs().isEmpty())
               .map(
                   basis ->
                       Text.of(

@@ -1,6 +1,5 @@
 package io.lifeboat.console.ui.shell.status;
 
-import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -125,9 +124,8 @@ record StatusModel(
       return new StateLabel(Tone.DOWN, FrameMsg.STATE_DEGRADED);
     }
     // Damage comes first, because a policy may degrade the service in response to it.
-    Fact.ReplicasDiffer difference = state.detection().difference();
     if (state.members().all().stream().anyMatch(state.detection()::isDamaged)
-        || (difference != null && difference.suspects().isEmpty())) {
+        || state.detection().isUndecided()) {
       return new StateLabel(Tone.RISK, FrameMsg.STATE_AT_RISK);
     }
     ServiceState service = state.service();

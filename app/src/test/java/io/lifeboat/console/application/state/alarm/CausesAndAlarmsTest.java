@@ -37,19 +37,20 @@ class CausesAndAlarmsTest {
 
   /** The rows of the table: what happens to a cluster, and what an operator sees of it. */
   enum Row {
-    LEADER_OF_FIVE("The leader of five nodes is killed", "n1 is down, 1 more node may fail") {
+    LEADER_OF_FIVE("The leader of five nodes is killed", "n1 is down") {
       @Override
       Facts happen() {
         return served(Facts.healthy(5).pause(5_000).killed(1).pause(600).ready(2, 2));
       }
     },
-    ONE_OF_THREE("One of three nodes is killed", "n3 is down, no other node may fail") {
+    ONE_OF_THREE(
+        "One of three nodes is killed", "n3 is down, and the cluster cannot lose another node") {
       @Override
       Facts happen() {
         return Facts.healthy(3).pause(5_000).killed(3);
       }
     },
-    TWO_OF_FIVE("Two of five nodes are killed", "No other node may fail") {
+    TWO_OF_FIVE("Two of five nodes are killed", "The cluster cannot lose another node") {
       @Override
       Facts happen() {
         return Facts.healthy(5).pause(5_000).killed(4).pause(3_000).killed(5);
@@ -229,7 +230,7 @@ class CausesAndAlarmsTest {
   @ValueSource(ints = {4_500, 20_000})
   void showsOneAlarmForNodesThatFailOneByOne(int apartMs) {
     Facts facts = Facts.healthy(5).pause(5_000).killed(5).pause(apartMs).killed(4);
-    assertThat(shown(after(facts, 2_000))).containsExactly("No other node may fail");
+    assertThat(shown(after(facts, 2_000))).containsExactly("The cluster cannot lose another node");
 
     unserved(facts.pause(apartMs).killed(1));
     assertThat(shown(after(facts, 5_000))).containsExactly("Quorum lost");
@@ -244,7 +245,7 @@ class CausesAndAlarmsTest {
     assertThat(shown(after(facts, 5_000)))
         .singleElement()
         .asString()
-        .containsIgnoringCase("no other node may fail");
+        .containsIgnoringCase("the cluster cannot lose another node");
   }
 
   @Test
@@ -426,7 +427,7 @@ class CausesAndAlarmsTest {
                 "node-down/n3"))
         .map(id -> Messages.strict(Language.ENGLISH).format(AlarmNames.title(id).orElseThrow()))
         .containsExactly(
-            "No other node may fail",
+            "The cluster cannot lose another node",
             "Messages between n1 and n2 are late or lost",
             "Messages from n1 and n2 to the other nodes are late or lost",
             "Messages between all nodes are late or lost",

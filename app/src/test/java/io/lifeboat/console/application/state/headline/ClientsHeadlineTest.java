@@ -28,15 +28,41 @@ class ClientsHeadlineTest {
     assertThat(said(facts)).isEqualTo("Clients are served. n1 leads. 5 of 5 nodes up.");
     assertThat(said(facts.load(37, Served.HALF))).startsWith("50 % of recent requests");
     assertThat(said(facts.load(4, Served.NOT_SENT))).startsWith("0 % of recent requests");
-    assertThat(said(facts.load(4, Served.ALL)))
-        .startsWith("Clients are served again, after 41 s with unserved requests.");
+    assertThat(said(facts.load(4, Served.ALL))).startsWith("Clients are served. ");
+  }
+
+  private Facts outage(int seconds) {
+    facts.add(new Fact.ServiceUnavailable(facts.state().nowMicros()));
+    return facts.load(seconds, Served.NOT_SENT).add(new Fact.ServiceAvailable(seconds * 1_000L));
+  }
+
+  @Test
+  void outageIsRecalledWithTheLengthThatTheTimelineShows() {
+    outage(47).load(4, Served.ALL);
+    assertThat(facts.state().timeline().clients().closedIntervals().getLast())
+        .matches(outage -> (outage.endMicros(0) - outage.fromMicros()) / 1_000_000 == 47);
+    assertThat(said(facts)).startsWith("Clients are served again, after an outage of 47 s.");
     assertThat(said(facts.load(30, Served.ALL))).startsWith("Clients are served. ");
   }
 
   @Test
-  void sleepIsNoTimeWithFailures() {
-    facts.load(2, Served.HALF).add(new Fact.MachinePaused(60_000)).pause(60_000);
-    assertThat(said(facts.load(2, Served.HALF).load(4, Served.ALL))).contains("after 4 s with");
+  void earlierTroubleIsNotToldWithLaterFault() {
+    outage(28).load(4, Served.ALL).fault("f1", FaultKind.SLOW_DISK, 3, FaultPhase.RUNNING, null);
+    assertThat(said(facts)).startsWith("Clients are served. Fault injected");
+  }
+
+  @Test
+  void overloadIsNotToldAsOutageOfFailover() {
+    facts.load(28, Served.HALF).load(4, Served.ALL).killed(1).pause(600).ready(2, 2);
+    assertThat(said(facts.load(2, Served.ALL))).startsWith("Clients are served. n1 died.");
+  }
+
+  @Test
+  void sleepIsNoOutage() {
+    facts.add(new Fact.ServiceUnavailable(facts.state().nowMicros())).load(2, Served.NOT_SENT);
+    facts.add(new Fact.MachinePaused(60_000)).pause(60_000).load(2, Served.NOT_SENT);
+    facts.add(new Fact.ServiceAvailable(4_000)).load(4, Served.ALL);
+    assertThat(said(facts)).containsPattern("after an outage of \\d\\.\\d s");
   }
 
   @Test
@@ -67,8 +93,7 @@ class ClientsHeadlineTest {
     facts.killed(1).pause(600).ready(2, 2);
     assertThat(said(facts.load(2, Served.ALL)))
         .startsWith("Clients are served. n1 died. n2 was elected");
-    assertThat(said(facts.load(5, Served.ALL)))
-        .isEqualTo("Clients are served. n1 is down, 1 more node may fail.");
+    assertThat(said(facts.load(5, Served.ALL))).isEqualTo("Clients are served. n1 is down.");
   }
 
   @Test

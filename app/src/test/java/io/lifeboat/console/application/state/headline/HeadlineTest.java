@@ -95,7 +95,7 @@ class HeadlineTest {
     assertThat(said(facts))
         .isEqualTo(
             "Messages from n1 to n2 are disrupted: the details are in Events. The cluster keeps"
-                + " working, and one more node may fail.");
+                + " working, and can lose one more node.");
 
     facts.add(new Fact.LinkDisturbed(N2, NodeId.of(1), many), "c1");
     assertThat(said(facts))
@@ -198,7 +198,7 @@ class HeadlineTest {
             .add(new Fact.NodeStarting(NodeId.of(1)))
             .add(new Fact.NodeStarted(NodeId.of(1), 2, 10));
     assertThat(said(back))
-        .isEqualTo("n1 is back up. The cluster keeps working, and 2 more nodes may fail.");
+        .isEqualTo("n1 is back up. The cluster keeps working, and can lose 2 more nodes.");
   }
 
   @Test
@@ -359,7 +359,8 @@ class HeadlineTest {
     Facts facts = Facts.healthy(3).pause(5_000).add(new Fact.NodeAnswering(N2, false));
 
     assertThat(said(facts))
-        .isEqualTo("n2 is not responding. The cluster keeps working, but no other node may fail.");
+        .isEqualTo(
+            "n2 is not responding. The cluster keeps working, but cannot lose another node.");
     assertThat(QuorumForecast.of(new KillNode(NodeId.of(3), 0), facts.state()).hasQuorum())
         .isFalse();
     assertThat(facts.add(new Fact.NodeAnswering(N2, true)).state().service().margin()).isOne();

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a sentence that says how many nodes may fail. */
+/** Checks a sentence that says how many nodes the cluster can lose. */
 public final class PromisedReserve {
   private static final Set<AlarmKind> LAGS =
       Set.of(AlarmKind.REPLICA_LAGGING, AlarmKind.SLOW_DISK, AlarmKind.DISK_FULL);

@@ -21,6 +21,7 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,7 +129,8 @@ public final class SentenceCheck {
     boolean served = recent.answered() > 0 && recent.notServed() == 0;
     return switch (claim) {
       case CLIENTS_SERVED -> served && recent.fromReplica() == 0;
-      case CLIENTS_SERVED_AGAIN -> served && (long) first * 1_000_000 <= truth.failingMicros();
+      case CLIENTS_SERVED_AGAIN ->
+          served && ((Duration) first).toNanos() / 1_000 <= truth.outageMicros;
       case CLIENTS_STALE -> served && recent.fromReplica() > 0;
       case CLIENTS_SHARE ->
           recent.notServed() > 0

@@ -13,6 +13,7 @@ import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +41,7 @@ class SentenceCheckTest {
         Text.of(HeadlineMsg.ELECTED_UNTIMED, N2),
         Text.of(HeadlineMsg.GOES_ON, 2),
         Text.of(HeadlineMsg.CLIENTS_SERVED),
-        Text.of(HeadlineMsg.CLIENTS_SERVED_AGAIN, 2L),
+        Text.of(HeadlineMsg.CLIENTS_SERVED_AGAIN, Duration.ofSeconds(2)),
         Text.of(HeadlineMsg.CLIENTS_STALE),
         Text.of(HeadlineMsg.CLIENTS_SHARE, 50),
         Text.of(HeadlineMsg.CLIENTS_WAITING),

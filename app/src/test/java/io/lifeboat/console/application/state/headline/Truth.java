@@ -38,6 +38,11 @@ final class Truth {
   boolean knowsDueTimes = true;
   long failureReportedMicros = Long.MIN_VALUE;
   boolean hasLoad = true;
+  private long downSinceMicros;
+
+  /** The length of the last outage that has ended. */
+  long outageMicros;
+
   private boolean paxos;
   private long term;
   @Nullable NodeId leader;
@@ -49,6 +54,8 @@ final class Truth {
         first = Set.copyOf(f.nodes());
         paxos = f.algorithm() == Algorithm.PAXOS;
       }
+      case Fact.ServiceUnavailable f -> downSinceMicros = f.sinceMicros();
+      case Fact.ServiceAvailable _ -> outageMicros = record.atMicros() - downSinceMicros;
       case Fact.WorkloadChanged(var load) -> hasLoad = load.enabled();
       case Fact.GatewayFigures f -> {
         List<DueRequests> reports = f.requests();
@@ -132,16 +139,6 @@ final class Truth {
   RequestCounts requests(long fromMicros, long toMicros) {
     return requests.subMap(fromMicros, toMicros).values().stream()
         .reduce(RequestCounts.NONE, RequestCounts::plus);
-  }
-
-  /** From the first slot with a failure to the end of the last one. */
-  long failingMicros() {
-    List<Long> times =
-        requests.entrySet().stream()
-            .filter(each -> each.getValue().notServed() > 0)
-            .map(Map.Entry::getKey)
-            .toList();
-    return times.isEmpty() ? 0 : times.getLast() - times.getFirst() + 250_000;
   }
 
   boolean wasFaultActive(long atMicros) {

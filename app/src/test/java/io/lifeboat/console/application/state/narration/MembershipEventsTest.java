@@ -47,6 +47,7 @@ class MembershipEventsTest {
     List<ClusterEvent> events = facts.state().events();
     assertThat(events).hasSize(before);
     assertThat(Messages.strict(Language.ENGLISH).format(events.getLast().title()))
-        .isEqualTo("n1 and n3 adopt a membership change: n3 joins as a learner (index 50).");
+        .isEqualTo(
+            "n1 and n3 adopt a membership change: n3 joins and does not vote yet (index 50).");
   }
 }

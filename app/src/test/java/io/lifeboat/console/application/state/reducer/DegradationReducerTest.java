@@ -195,7 +195,7 @@ class DegradationReducerTest {
             "This is the first decision.",
             "A forced switch decides this.",
             "A forced switch no longer applies.",
-            "The policy decides this because several measurements changed together.",
+            "The policy decides this.",
             "The recording does not say which input decided.");
   }
 

@@ -96,6 +96,49 @@ class FilesModelTest {
   }
 
   @Test
+  void onlyChecksumsAreShownAsChecksums() {
+    Finding vote =
+        new Finding(
+            FilePart.VOTE,
+            FindingKind.BAD_VOTE,
+            "n2.meta",
+            null,
+            0,
+            0,
+            "term 33, no vote",
+            "term 1, no vote",
+            0);
+    facts.add(new Fact.DamageFound(N2, ScanOccasion.BACKGROUND, List.of(vote), 1));
+    facts.add(
+        new Fact.DamageFound(
+            N3, ScanOccasion.BACKGROUND, List.of(corrupt("n3-1.log", 5, 64, 0)), 1));
+    assertThat(files(N2).condition(FilePart.VOTE)).isEqualTo(Condition.DAMAGED);
+    assertThat(files(N2).mismatch()).isEmpty();
+    assertThat(files(N3).mismatch()).isPresent();
+  }
+
+  @Test
+  void snapshotThatDoesNotExistIsNotTicked() {
+    facts.add(scrubbed(N1, 0));
+    facts.add(
+        new Fact.NodeScrubbed(
+            N2,
+            ScanOccasion.ON_DEMAND,
+            ScanVerdict.SOUND,
+            0,
+            30,
+            3_000,
+            1,
+            30,
+            20,
+            900,
+            List.of()));
+    assertThat(files(N1).condition()).isEqualTo(Condition.INTACT);
+    assertThat(files(N1).condition(FilePart.SNAPSHOT)).isEqualTo(Condition.NONE_YET);
+    assertThat(files(N2).condition(FilePart.SNAPSHOT)).isEqualTo(Condition.INTACT);
+  }
+
+  @Test
   void reportsUnknownBeforeFirstScan() {
     assertThat(files(N1).condition()).isEqualTo(Condition.NOT_KNOWN);
     assertThat(summary()).startsWith("There is no current scan");

@@ -62,7 +62,8 @@ class DegradationModelsTest {
             "In flight: 17 of at most 64. Retries left in the gateway’s budget: 40.")
         .last()
         .asString()
-        .startsWith("Circuit breaker: closed.");
+        .contains("in the breaker’s")
+        .doesNotContain("closed");
   }
 
   @Test

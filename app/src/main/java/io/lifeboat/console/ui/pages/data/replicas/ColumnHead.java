@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.NodeScans;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ReplicaChecksum;
+import io.lifeboat.console.application.state.narration.RecoveryFormatter;
 import io.lifeboat.console.application.text.ReplicasMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -81,7 +82,7 @@ record ColumnHead(
     if (finding.kind() == FindingKind.CORRUPT_RECORD && computed == null) {
       return Text.of(ReplicasMsg.FILES_BAD_LENGTH);
     }
-    return stored == null || computed == null
+    return stored == null || computed == null || !RecoveryFormatter.hasChecksums(finding)
         ? Text.of(ReplicasMsg.FILES_DAMAGED, finding.file())
         : Text.of(ReplicasMsg.FILES_CHECKSUMS, abbreviate(stored), abbreviate(computed));
   }

@@ -94,11 +94,8 @@ record DamageStep(ReplicasMsg name, Text detail, boolean isDone) {
               : Text.of(ReplicasMsg.VOTED_EARLIER);
       return new DamageStep(ReplicasMsg.STEP_OUTVOTED, count, true);
     }
-    Fact.ReplicasDiffer difference = state.detection().difference();
     ReplicasMsg open =
-        difference != null && difference.suspects().isEmpty()
-            ? ReplicasMsg.NO_MAJORITY
-            : ReplicasMsg.NOT_YET;
+        state.detection().isUndecided() ? ReplicasMsg.NO_MAJORITY : ReplicasMsg.NOT_YET;
     return new DamageStep(
         ReplicasMsg.STEP_OUTVOTED, Text.of(isOver ? ReplicasMsg.SKIPPED : open), false);
   }

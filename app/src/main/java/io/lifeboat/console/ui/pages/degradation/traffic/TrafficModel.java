@@ -275,10 +275,8 @@ record TrafficModel(
     BreakerView breaker = state.degradation().gateway().breaker();
     Text means =
         traffic.hasLimits()
-            ? Text.of(
-                DegradationPanelMsg.NOTE_LIMITS,
-                traffic.retriesPerSecond(),
-                DegradationFormatter.breakerState(breaker))
+            ? DegradationFormatter.withOpenBreaker(
+                breaker, Text.of(DegradationPanelMsg.NOTE_LIMITS, traffic.retriesPerSecond()))
             : Text.of(DegradationPanelMsg.NOTE_NO_LIMITS);
     if (state.service().marginKnown() && state.service().margin() < 0) {
       return Wording.joinSentences(Text.of(DegradationPanelMsg.NOTE_NO_QUORUM), means);

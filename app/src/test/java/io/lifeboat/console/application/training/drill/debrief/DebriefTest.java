@@ -68,7 +68,7 @@ class DebriefTest {
                 .tell(new Fact.NodeKilled(N3)));
 
     assertThat(Messages.strict(Language.ENGLISH).format(Lesson.of(debrief).getFirst().heading()))
-        .isEqualTo("Not met: One node may fail");
+        .isEqualTo("Not met: The cluster can lose one node");
     assertThat(debrief.score().times().restoreMicros()).isNull();
   }
 }

@@ -48,7 +48,7 @@ class TaskConditionsTest {
         "'nodes-running' | n1 is not working with the others | true",
         "'voters', 'count': 3 | n1 is not working with the others | true",
         "'voters', 'count': 2 | 3 voters instead of 2 | false",
-        "'margin', 'least': 1 | no node may fail | true",
+        "'margin', 'least': 1 | the cluster can lose no node | true",
         "'leader', 'nodes': ['n3'] | n2 leads | false",
         "'members', 'nodes': ['n2'], 'without': ['n1'] | n1 is still a member | false",
         "'latency', 'mostMs': 100 | no requests | false"
