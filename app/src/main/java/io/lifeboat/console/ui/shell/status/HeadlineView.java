@@ -19,11 +19,13 @@ import javafx.scene.text.TextBoundsType;
 
 /** Shows the headline in the longest form that has room. Its height never changes. */
 final class HeadlineView extends StackPane {
+  private static final PseudoClass MEDIUM = PseudoClass.getPseudoClass("medium");
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
   private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.)(?= )|(?<=。)(?=.)");
 
-  /** The relative font size of a short sentence, as in the style sheet. */
+  // The relative font sizes of a short and a medium sentence, as in the style sheet.
   private static final double FULL_SIZE = 1.45;
+  private static final double MEDIUM_SIZE = 1.22;
 
   private final I18n i18n;
   private final Label sentence = Labels.plain("headline");
@@ -56,7 +58,8 @@ final class HeadlineView extends StackPane {
             .findFirst()
             .orElse(forms.getLast());
     sentence.setText(text);
-    sentence.pseudoClassStateChanged(LONG, !fits(text, FULL_SIZE));
+    sentence.pseudoClassStateChanged(MEDIUM, !fits(text, FULL_SIZE));
+    sentence.pseudoClassStateChanged(LONG, !fits(text, MEDIUM_SIZE));
     // A new width arrives during layout, after this frame's styles.
     sentence.applyCss();
   }

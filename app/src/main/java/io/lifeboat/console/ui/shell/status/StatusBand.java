@@ -118,7 +118,7 @@ public final class StatusBand extends HBox {
         display.frozenProperty().get()
             ? Text.of(UiMsg.FROZEN_MARK, display.lagMicros() / 1_000_000L)
             : replay;
-    Labels.showOrHide(past, i18n, notNow);
+    Labels.showOrHide(past, notNow == null ? null : i18n.text(notNow).replace(" · ", "\n"));
     Labels.setShown(heal, !shown.ledger().hidden());
     ActionItem all = actions.healAll();
     heal.show(i18n, all);
