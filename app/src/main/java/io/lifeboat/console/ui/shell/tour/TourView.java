@@ -79,6 +79,8 @@ public final class TourView extends Pane {
     // Cache the callout: messages move beneath it, and its shadow takes longer to paint than all of
     // them.
     callout.setCache(true);
+    // Its bounds include the shadow, which must not take the clicks of a button below it.
+    callout.setPickOnBounds(false);
     callout.getStyleClass().addAll("overlay-box", "tour-callout");
     getChildren().addAll(frame, callout);
   }
