@@ -35,7 +35,7 @@ public final class Dock {
   public static final String TIMELINE = "timeline";
   public static final String ALARMS = "alarms";
 
-  private static final String CLIENTS = "clients";
+  public static final String CLIENTS = "clients";
   private static final String SAFETY = "safety";
 
   private final ViewContext context;

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.ui.dock.Dock;
@@ -209,6 +210,9 @@ final class ConsolePanels {
         entries.add(PaletteEntry.of(context.i18n().text(shortcut.name()), "", open));
       }
     }
+    entries.add(
+        PaletteEntry.of(
+            context.i18n().text(ClientsMsg.ROW_CLIENTS), "", () -> registry.select(Dock.CLIENTS)));
     return entries;
   }
 
