@@ -98,7 +98,9 @@ class DrillByClicksTest extends GuiTest {
   }
 
   private String waitingAlarm() {
-    return isThere("banner-acknowledge") ? find("banner-acknowledge").getAccessibleHelp() : "";
+    return isThere("banner-acknowledge")
+        ? find("banner-acknowledge").getAccessibleHelp().lines().findFirst().orElse("")
+        : "";
   }
 
   private boolean isMet(String task) {
