@@ -72,7 +72,9 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
                 new ServiceMark(
                     step.getFirst().requestedAtMicros(),
                     kindOf(step.getFirst().command()),
-                    CommandText.name(step.stream().map(LoggedCommand::command).toList())));
+                    step.size() == 1
+                        ? CommandText.of(step.getFirst().command(), state).name()
+                        : CommandText.name(step.stream().map(LoggedCommand::command).toList())));
   }
 
   private static boolean isSameStep(LoggedCommand earlier, LoggedCommand later) {

@@ -133,11 +133,10 @@ public final class LinkFormatter {
         shape, Duration.ofMillis(effect.delayMs()), Duration.ofMillis(effect.jitterMs()));
   }
 
-  /** The effect of one fault on one direction: "entries: 200 ms late (f2)". */
+  /** The effect of one fault on one direction: "entries: 200 ms late". */
   public static Text of(LinkDisturbance disturbance) {
     Object effect = disturbance.hold() ? Text.of(FactsMsg.EFFECT_HOLD) : of(disturbance.effect());
-    Text what = Text.of(FactsMsg.EFFECT_ON, messages(disturbance.kinds()), effect);
-    return Text.of(FactsMsg.EFFECT_OF_FAULT, what, disturbance.fault());
+    return Text.of(FactsMsg.EFFECT_ON, messages(disturbance.kinds()), effect);
   }
 
   /** The effects of all faults on one direction. There is at least one. */
