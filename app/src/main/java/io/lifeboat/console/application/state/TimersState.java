@@ -25,6 +25,11 @@ public record TimersState(
 
   /** A timer with the timeout that its node drew, and its end on the fact clock. */
   public record Timer(NodeId node, long timeoutMs, long dueMicros, boolean ranOut) {
+    /** After three of the longest timeouts, it no longer matters whose timer was the first. */
+    public boolean isLongPast(long nowMicros, int electionTimeoutMs) {
+      return nowMicros - dueMicros > 6_000L * electionTimeoutMs;
+    }
+
     public long leftMs(long nowMicros) {
       return Math.clamp((dueMicros - nowMicros) / 1_000, 0, timeoutMs);
     }

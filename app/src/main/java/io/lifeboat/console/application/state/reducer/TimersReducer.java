@@ -56,6 +56,9 @@ record TimersReducer(StateBuilder builder) {
   }
 
   private Text explain(Timer first, Timer winner) {
+    if (first.isLongPast(builder.at, builder.run.electionTimeoutMs())) {
+      return Text.of(FactsMsg.RACE_LONG, (builder.at - first.dueMicros()) / 1e6, winner.node());
+    }
     List<VoteRound> lost =
         builder.elections.rounds().stream()
             .filter(round -> round.candidate().equals(first.node()))

@@ -72,7 +72,7 @@ final class ElectionLayer extends Group {
         return outcome != null && outcome.atMicros() > since ? outcome.reason() : null;
       }
       TimersState.Timer first = timers.race().isEmpty() ? null : timers.race().getFirst();
-      return first == null || first.dueMicros() < since
+      return first == null || first.isLongPast(state.nowMicros(), state.electionTimeoutMs())
           ? null
           : Text.of(FactsMsg.RACE_OPEN, first.node(), first.timeoutMs());
     }

@@ -104,6 +104,15 @@ class ElectionSceneTest {
   }
 
   @Test
+  void timersDoNotExplainAnElectionAfterAnOutage() {
+    Facts facts = n2First().ranOut(3, 700).pause(20_000).levels(2, 1, 1, 7);
+    assertThat(summary(facts.state())).isEmpty();
+
+    assertThat(summary(n3Wins(facts)))
+        .isEqualTo("For 20 s, no node could win a majority. Then n3 asked for votes, and won.");
+  }
+
+  @Test
   void firstLosesBecauseItsLogIsBehind() {
     Facts facts = n2First().levels(2, 1, 1, 7).levels(3, 1, 1, 9);
     facts.asks(2, 3, POLL, 1).answers(2, 3, POLL, 1, false);
