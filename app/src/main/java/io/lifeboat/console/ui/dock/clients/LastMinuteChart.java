@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class LastMinuteChart extends ChartCanvas {
   private static final double GAP = 4;
 
+  /** The widths to which the words of a mark are shortened, in units of the text size. */
+  private static final double[] WORDS_EMS = {40, 12, 6};
+
   private @Nullable LastMinute shown;
   private @Nullable ServicePlot plot;
 
@@ -92,7 +95,7 @@ final class LastMinuteChart extends ChartCanvas {
             font);
     plot = next;
     setAccessibleText(describeAll(minute, next));
-    int wordRows = height >= 6.5 * row ? 2 : 1;
+    int wordRows = height >= 5.6 * row ? 2 : 1;
     double top = wordRows * row + 1;
     double bottom = height - row - ServicePlot.FOOT;
     double between = top + Math.min(Math.rint(1.5 * row), Math.rint((bottom - top - GAP) / 2));
@@ -137,32 +140,36 @@ final class LastMinuteChart extends ChartCanvas {
     }
   }
 
-  /**
-   * Words stand to the right of their line or else to its left, and as low as they can. A line
-   * without words would be a riddle, so a mark that finds no room is left out.
-   */
+  /** Words that find no room are shortened, and at last left to the tooltip. */
   private void drawMarks(
       GraphicsContext g, LastMinute minute, ServicePlot axis, Bounds room, double bottom) {
     List<Bounds> taken = new ArrayList<>();
     Font font = g.getFont();
-    double row = ServicePlot.rowHeight(font);
     for (ServiceMark mark : minute.marks()) {
-      String words = i18n.text(mark.label());
       double x = axis.x(mark.atMicros()) - 1;
-      double width = Fonts.width(words, font) + 2 * GAP;
-      Stream.of(room.getMaxY() - row - 1, room.getMaxY() - 2 * row - 1)
-          .flatMap(
-              y -> Stream.of(x + 1, x - width).map(at -> new BoundingBox(at, y, width, row - 1)))
-          .filter(box -> room.contains(box) && taken.stream().noneMatch(box::intersects))
-          .findFirst()
-          .ifPresent(
-              box -> {
-                taken.add(box);
-                g.setFill(PlotMarks.colour(mark, appearance.theme().palette()));
-                g.fillText(words, box.getMinX() + GAP, box.getCenterY());
-                g.fillRect(x, box.getMinY(), 1, row);
-                g.fillRect(x, room.getMaxY() - 1, 1, bottom - room.getMaxY() + 1);
-              });
+      g.setFill(PlotMarks.colour(mark, appearance.theme().palette()));
+      g.fillRect(x, room.getMaxY() - 1, 1, bottom - room.getMaxY() + 1);
+      for (double ems : WORDS_EMS) {
+        String words = PlotMarks.shorten(i18n.text(mark.label()), font, ems * font.getSize());
+        Bounds box = findPlace(x, Fonts.width(words, font) + 2 * GAP, room, taken, font);
+        if (box != null) {
+          taken.add(box);
+          g.fillText(words, box.getMinX() + GAP, box.getCenterY());
+          g.fillRect(x, box.getMinY(), 1, box.getHeight() + 1);
+          break;
+        }
+      }
     }
+  }
+
+  /** To the right of the line or else to its left, and as low as possible. */
+  private static @Nullable Bounds findPlace(
+      double x, double width, Bounds room, List<Bounds> taken, Font font) {
+    double row = ServicePlot.rowHeight(font);
+    return Stream.of(room.getMaxY() - row - 1, room.getMaxY() - 2 * row - 1)
+        .flatMap(y -> Stream.of(x + 1, x - width).map(at -> new BoundingBox(at, y, width, row - 1)))
+        .filter(box -> room.contains(box) && taken.stream().noneMatch(box::intersects))
+        .findFirst()
+        .orElse(null);
   }
 }

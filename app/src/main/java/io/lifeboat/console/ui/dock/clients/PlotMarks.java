@@ -172,7 +172,13 @@ final class PlotMarks {
   private String words(NumberedMark mark) {
     String words = i18n.text(mark.mark().label());
     double room = right - left - 10 * font.getSize();
-    return width(words) <= room ? words : Fonts.fittingStart(words, CHARACTERS, font, room) + "…";
+    return width(words) <= room ? words : shorten(words, font, room);
+  }
+
+  static String shorten(String words, Font font, double room) {
+    return Fonts.width(words, font) <= room
+        ? words
+        : Fonts.fittingStart(words, CHARACTERS, font, room) + "…";
   }
 
   private String others(List<NumberedMark> marks) {

@@ -71,7 +71,7 @@ public final class WorkspaceLayout {
 
   private double pageHeight(double height, double textScale) {
     if (isDockCompact) {
-      return Math.max(0.5, 1 - Math.clamp(height * 0.21, 132, 190) * textScale / height);
+      return Math.max(0.5, 1 - Math.clamp(height * 0.21, 150, 190) * textScale / height);
     }
     // In a low window, the timeline gets what the ring can spare, until five lanes are readable.
     double dock =
