@@ -82,6 +82,19 @@ class FirstScreenTest extends GuiTest {
   }
 
   @Test
+  void frozenNodeOffersItsWayBackFirst() throws Exception {
+    open(new EmbeddedCluster(ClusterConfig.defaults(118)), 1440, 900);
+    awaitEqualChecksums();
+    click("node-n3");
+    click("action-freeze");
+    await("its way back", () -> textOf("action-start").equals("Unfreeze n3"));
+
+    click("action-start");
+
+    await("that it runs", () -> !describe("n3").contains("Frozen"));
+  }
+
+  @Test
   void pageHasAtMostTwentyControlsAtRest() throws Exception {
     openScripted(5, 1440, 900);
     awaitFrames();

@@ -111,7 +111,11 @@ final class NodeActions extends GridPane {
   }
 
   private Optional<ActionItem> find(@Nullable String id) {
-    return items.stream().filter(item -> item.id().equals(id)).findFirst();
+    // A frozen node cannot be started, so that button offers its way back.
+    return items.stream()
+        .filter(item -> "start".equals(id) && item.id().equals("unfreeze") && item.isPossible())
+        .findFirst()
+        .or(() -> items.stream().filter(item -> item.id().equals(id)).findFirst());
   }
 
   /** Fills the menu when it opens, so that it does not change under the pointer. */
