@@ -103,7 +103,7 @@ public final class SideTabs {
     tabs.setMinSize(0, 0);
     tabs.setPrefHeight(0);
     VBox.setVgrow(tabs, Priority.ALWAYS);
-    logEnds = new LogTailsView("log-ends", i18n, context.appearance());
+    logEnds = new LogTailsView("log-ends", /* hasLegend= */ true, i18n, context.appearance());
     logs = createLogsSection();
     pane = new VBox(tabs, logs);
     pane.setId("side");

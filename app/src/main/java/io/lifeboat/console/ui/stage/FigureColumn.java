@@ -36,7 +36,7 @@ final class FigureColumn extends VBox {
     unserved = new StageFigure("stage-unserved", i18n);
     written = new StageFigure("stage-written", i18n);
     lost = new StageFigure("stage-lost", i18n);
-    logs = new LogTailsView("stage-logs", i18n, appearance);
+    logs = new LogTailsView("stage-logs", /* hasLegend= */ false, i18n, appearance);
     getChildren().addAll(newCluster, unserved, written, lost, logs);
     setMinHeight(0);
     heightProperty()

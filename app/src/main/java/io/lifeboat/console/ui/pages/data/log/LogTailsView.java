@@ -21,7 +21,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import javafx.scene.text.TextAlignment;
 
-/** Draws the {@link LogTails}: a row for each node, with its checksum, and a legend. */
+/** Draws the {@link LogTails}: a row for each node, with its checksum. */
 public final class LogTailsView extends Region {
   private static final int COLUMNS = 14;
   private static final double DOWN_OPACITY = 0.35;
@@ -35,12 +35,14 @@ public final class LogTailsView extends Region {
           Map.entry(LogTails.Entry.UNCOMMITTED, PictureMsg.LOGS_UNCOMMITTED),
           Map.entry(LogTails.Entry.CONFLICT, PictureMsg.LOGS_CONFLICT));
 
+  private final boolean hasLegend;
   private final I18n i18n;
   private final Appearance appearance;
   private final Canvas canvas = new Canvas();
   private LogTails shown = new LogTails(List.of(), false);
 
-  public LogTailsView(String id, I18n i18n, Appearance appearance) {
+  public LogTailsView(String id, boolean hasLegend, I18n i18n, Appearance appearance) {
+    this.hasLegend = hasLegend;
     this.i18n = i18n;
     this.appearance = appearance;
     setId(id);
@@ -69,7 +71,7 @@ public final class LogTailsView extends Region {
   private void paint() {
     double em = Themes.textPx(appearance.textScale());
     double step = Math.round(em * (shown.rows().size() > 5 ? 1.15 : 1.55));
-    setPrefHeight(step * shown.rows().size() + Math.round(1.5 * em));
+    setPrefHeight(step * shown.rows().size() + (hasLegend ? Math.round(1.5 * em) : 0));
     canvas.setWidth(getWidth());
     canvas.setHeight(getPrefHeight());
     GraphicsContext g = canvas.getGraphicsContext2D();
@@ -78,7 +80,9 @@ public final class LogTailsView extends Region {
     for (int i = 0; i < shown.rows().size(); i++) {
       paint(g, shown.rows().get(i), i * step, step, em);
     }
-    paintLegend(g, canvas.getHeight() - Math.round(0.6 * em), 0.82 * em);
+    if (hasLegend) {
+      paintLegend(g, canvas.getHeight() - Math.round(0.6 * em), 0.82 * em);
+    }
   }
 
   private void paintLegend(GraphicsContext g, double middle, double em) {
