@@ -178,10 +178,11 @@ class ReplicasWindowTest extends GuiTest {
   }
 
   @Test
-  void oneClickOnTheStripShowsTheWrongValue() {
+  void linkBelowTheRingLeadsToTheWrongValue() {
     click("show-files");
     click("show-cluster");
     click("quick-damage-data");
+    click("open-replicas");
     await(
         "900 next to 100",
         () -> row("value-n%d-0").stream().filter(value -> value.startsWith("900")).count() == 1);

@@ -344,6 +344,7 @@ class TourTest extends GuiTest {
   @Test
   void enterAdvancesTourWithoutPressingCoveredButton() throws Exception {
     firstStart(1440, 900);
+    click("node-n1");
     focus("action-freeze");
     press(KeyCode.ENTER);
     await("the first action", () -> step().startsWith("2 of"));
