@@ -145,6 +145,12 @@ class ManualPictures extends GuiTest {
   void capturesFaultViews(Language language) throws Exception {
     this.language = language;
     openConsole(FIVE);
+    click("quick-damage-data");
+    await("the damage", () -> isThere("open-replicas"));
+    letRun(2);
+    take("damage");
+    heal();
+    letRun(4);
     hover("quick-split-network");
     take("faults");
     clickHere();
@@ -170,12 +176,6 @@ class ManualPictures extends GuiTest {
     click("tolerance-medium");
     letRun(20);
     takePage("policies");
-    heal();
-    click("show-cluster");
-    click("quick-damage-data");
-    await("the damage", () -> isThere("open-replicas"));
-    letRun(2);
-    take("damage");
     heal();
     openByPalette(words("Recordings", "录像"));
     await("the folder", () -> isThere("recordings-note"));
