@@ -152,7 +152,8 @@ class RecoveryPlanTest {
     Facts facts = damaged(Facts.healthy(5).killed(2), FaultKind.FILES, 3);
 
     assertThat(names(facts)).containsExactly("Scan files of n3", "Repair n3", "Start n2");
-    assertThat(benefits(facts).getLast()).isEqualTo("n2 catches up. 2 nodes may then fail.");
+    assertThat(benefits(facts).getLast())
+        .isEqualTo("n2 catches up. The cluster can then lose 2 nodes.");
   }
 
   @Test
