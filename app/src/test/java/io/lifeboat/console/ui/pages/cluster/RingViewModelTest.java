@@ -14,6 +14,8 @@ import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ReplicasMsg;
+import io.lifeboat.console.application.training.drill.DrillRun;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.ui.dock.links.LinkMark;
 import io.lifeboat.console.ui.kit.control.Mark;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
@@ -35,6 +37,22 @@ class RingViewModelTest {
         .filter(edge -> edge.a().equals(a) && edge.b().equals(b))
         .findFirst()
         .orElseThrow();
+  }
+
+  @Test
+  void drillThatConcealsComparisonsShowsNoChecksums() {
+    DrillRun run =
+        DrillRun.begun("since-yesterday", BuiltInDrills.load("since-yesterday").text(), 7);
+    for (int node = 1; node <= 3; node++) {
+      run.tell(new Fact.ReplicaDigest(NodeId.of(node), 9_000, (node == 3 ? "b" : "a").repeat(16)));
+    }
+
+    assertThat(RingViewModel.of(run.fold().actualState()).cards())
+        .extracting(card -> card.checksum().signedDigits())
+        .containsExactly("aaaa", "aaaa", "≠ bbbb");
+    assertThat(RingViewModel.of(run.fold().traineeState()).cards())
+        .allMatch(
+            card -> card.checksum().digits() == null && card.mark().badge() == Mark.Badge.NONE);
   }
 
   @Test
