@@ -19,11 +19,8 @@ public final class DiskMonitor {
   private static final int LAST_EIGHT = 0xff;
   private static final long RECOVERED_MICROS = 5_000_000;
 
-  /** Shorter writes queue up too, if they take this long each and leave the disk no rest. */
-  private static final long BUSY_MS = 10;
-
-  private static final long REST_MICROS = 5_000;
-  private static final long SATURATED_MICROS = 1_000_000;
+  /** Shorter writes delay responses too, if eight in a row take this long. */
+  private static final long STEADILY_SLOW_MS = 30;
 
   private final NodeId self;
   private final FactSink facts;
@@ -34,11 +31,10 @@ public final class DiskMonitor {
   /** One bit for each recent write: whether it was slow. */
   private int slowWriteBits;
 
+  private int steadyWriteBits;
   private boolean slow;
   private long lastSlowMicros;
   private long lastWriteMs;
-  private long lastEndMicros = Long.MIN_VALUE;
-  private long busySinceMicros;
 
   public DiskMonitor(NodeId self, FactSink facts) {
     this.self = self;
@@ -72,29 +68,25 @@ public final class DiskMonitor {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return () -> onWritten(startMicros, facts.nowMicros());
+    return () -> onWritten((facts.nowMicros() - startMicros) / 1_000);
   }
 
   private long remainingNanos(long startNanos) {
     return TimeUnit.MILLISECONDS.toNanos(delayMs) - (System.nanoTime() - startNanos);
   }
 
-  private synchronized void onWritten(long startMicros, long endMicros) {
-    long ms = (endMicros - startMicros) / 1_000;
+  private synchronized void onWritten(long ms) {
     inProgress--;
     lastWriteMs = ms;
     if (ms >= delayMs) {
       firstDelayed.complete(ms);
     }
     slowWriteBits = ((slowWriteBits << 1) | (ms >= SLOW_MS ? 1 : 0)) & LAST_EIGHT;
-    if (ms < BUSY_MS || ms >= SLOW_MS || startMicros - REST_MICROS > lastEndMicros) {
-      busySinceMicros = endMicros;
-    }
-    lastEndMicros = endMicros;
-    boolean isSaturated = endMicros - busySinceMicros >= SATURATED_MICROS;
-    if (ms >= SLOW_MS || isSaturated) {
-      lastSlowMicros = endMicros;
-      if (!slow && (isSaturated || Integer.bitCount(slowWriteBits) >= SLOW_WRITES)) {
+    steadyWriteBits = ((steadyWriteBits << 1) | (ms >= STEADILY_SLOW_MS ? 1 : 0)) & LAST_EIGHT;
+    boolean isSteady = steadyWriteBits == LAST_EIGHT;
+    if (ms >= SLOW_MS || isSteady) {
+      lastSlowMicros = facts.nowMicros();
+      if (!slow && (isSteady || Integer.bitCount(slowWriteBits) >= SLOW_WRITES)) {
         report(true);
       }
     }
@@ -104,6 +96,7 @@ public final class DiskMonitor {
   public synchronized void sample() {
     if (slow && inProgress == 0 && facts.nowMicros() - lastSlowMicros >= RECOVERED_MICROS) {
       slowWriteBits = 0;
+      steadyWriteBits = 0;
       report(false);
     }
   }

@@ -29,23 +29,12 @@ class DiskMonitorTest {
   }
 
   @Test
-  void reportsShorterWritesThatLeaveTheDiskNoRest() {
-    for (int i = 0; i < 30; i++) {
-      write(45);
-    }
-    assertThat(sink.facts).containsExactly(new Fact.DiskLatency(N1, true, 45));
-  }
-
-  @Test
-  void ignoresShorterWritesWhileTheDiskKeepsUp() {
-    for (int i = 0; i < 100; i++) {
-      write(45);
-      sink.micros += 20_000;
-    }
-    for (int i = 0; i < 1_000; i++) {
-      write(9);
-    }
+  void reportsShorterWritesIfAllAreSlow() {
+    write(45, 45, 45, 45, 45, 45, 45, 29, 45, 45, 45, 45, 45, 45, 45);
     assertThat(sink.facts).isEmpty();
+
+    write(45);
+    assertThat(sink.facts).containsExactly(new Fact.DiskLatency(N1, true, 45));
   }
 
   @Test
