@@ -4,7 +4,6 @@ import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import io.lifeboat.console.ui.kit.theme.Fonts;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -14,8 +13,6 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.StackPane;
-import javafx.scene.text.Text;
-import javafx.scene.text.TextBoundsType;
 
 /** Shows the headline in the longest form that has room. Its height never changes. */
 final class HeadlineView extends StackPane {
@@ -23,16 +20,9 @@ final class HeadlineView extends StackPane {
   private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
   private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.)(?= )|(?<=。)(?=.)");
 
-  // The relative font sizes of a short and a medium sentence, as in the style sheet.
-  private static final double FULL_SIZE = 1.45;
-  private static final double MEDIUM_SIZE = 1.22;
-
   private final I18n i18n;
   private final Label sentence = Labels.plain("headline");
   private final Tooltip whole = Tooltips.wrapping(520);
-
-  /** Has no text, and reports the font size that the sentence's is relative to. */
-  private final Label ruler = new Label();
 
   private List<String> forms = List.of("");
 
@@ -46,22 +36,17 @@ final class HeadlineView extends StackPane {
     sentence.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
     sentence.setAccessibleRole(AccessibleRole.TEXT);
     sentence.setTooltip(whole);
-    getChildren().addAll(ruler, sentence);
-    sentence.widthProperty().subscribe(this::fitText);
-    heightProperty().subscribe(this::fitText);
+    getChildren().add(sentence);
+    layoutBoundsProperty().subscribe(this::fitText);
   }
 
+  /** Stops at the first form that fits in any size, or else at the shortest in the smallest. */
   private void fitText() {
-    String text =
-        Stream.concat(forms.stream(), starts(forms.getLast()))
-            .filter(form -> fits(form, 1))
-            .findFirst()
-            .orElse(forms.getLast());
-    sentence.setText(text);
-    sentence.pseudoClassStateChanged(MEDIUM, !fits(text, FULL_SIZE));
-    sentence.pseudoClassStateChanged(LONG, !fits(text, MEDIUM_SIZE));
-    // A new width arrives during layout, after this frame's styles.
-    sentence.applyCss();
+    for (String form : Stream.concat(forms.stream(), starts(forms.getLast())).toList()) {
+      if (fits(form, false, false) || fits(form, true, false) || fits(form, true, true)) {
+        return;
+      }
+    }
   }
 
   /** The text without its last sentence, then without the last two, and so on. */
@@ -75,16 +60,13 @@ final class HeadlineView extends StackPane {
         .stream();
   }
 
-  private boolean fits(String text, double size) {
-    if (sentence.getWidth() <= 0) {
-      return true;
-    }
-    Text measure = new Text(text);
-    measure.setWrappingWidth(sentence.getWidth());
-    measure.setBoundsType(TextBoundsType.LOGICAL_VERTICAL_CENTER);
-    // A style sheet rounds a relative font size to whole pixels.
-    measure.setFont(Fonts.bold(Math.ceil(ruler.getFont().getSize() * size)));
-    return measure.getLayoutBounds().getHeight() <= getHeight();
+  /** Shows the text in this size, and lets the label measure it. */
+  private boolean fits(String text, boolean isMedium, boolean isLong) {
+    sentence.setText(text);
+    sentence.pseudoClassStateChanged(MEDIUM, isMedium);
+    sentence.pseudoClassStateChanged(LONG, isLong);
+    sentence.applyCss();
+    return getWidth() <= 0 || sentence.prefHeight(getWidth()) <= getHeight();
   }
 
   void show(Headline headline) {
