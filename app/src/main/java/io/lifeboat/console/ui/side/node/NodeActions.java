@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.side.node;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.text.NemesisMsg;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
@@ -112,10 +113,15 @@ final class NodeActions extends GridPane {
 
   private Optional<ActionItem> find(@Nullable String id) {
     // A frozen node cannot be started, so that button offers its way back.
-    return items.stream()
-        .filter(item -> "start".equals(id) && item.id().equals("unfreeze") && item.isPossible())
-        .findFirst()
-        .or(() -> items.stream().filter(item -> item.id().equals(id)).findFirst());
+    String wanted = "start".equals(id) && isKnownToBeFrozen() ? "unfreeze" : id;
+    return items.stream().filter(item -> item.id().equals(wanted)).findFirst();
+  }
+
+  private boolean isKnownToBeFrozen() {
+    return Optional.ofNullable(display.selected())
+        .flatMap(display.latest()::node)
+        .filter(node -> node.status() == NodeStatus.FROZEN)
+        .isPresent();
   }
 
   /** Fills the menu when it opens, so that it does not change under the pointer. */
