@@ -117,7 +117,7 @@ public record Checklist(List<Item> items) {
       DrillProgress progress, Finding service, Finding data, Finding margin, Finding cause) {
     return new Checklist(
         Stream.of(
-                service.as(Kind.SERVICE, Text.of(ChecklistMsg.SERVICE)),
+                service.as(Kind.SERVICE, ServiceCheck.titleOf(service)),
                 data.as(Kind.DATA, Text.of(ChecklistMsg.DATA)),
                 margin.as(
                     Kind.MARGIN, Text.of(ChecklistMsg.MARGIN, progress.left().wantedMargin())),

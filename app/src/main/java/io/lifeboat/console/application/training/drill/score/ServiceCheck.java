@@ -55,6 +55,12 @@ final class ServiceCheck {
         : Finding.met(ChecklistMsg.SERVED_SOME, yes, no);
   }
 
+  /** A tick must not claim more than its detail, which a low window leaves out. */
+  static Text titleOf(Finding finding) {
+    boolean hasExceptions = finding.detail().key() == ChecklistMsg.SERVED_SOME;
+    return Text.of(hasExceptions ? ChecklistMsg.SERVICE_WITH_EXCEPTIONS : ChecklistMsg.SERVICE);
+  }
+
   static Optional<Finding> findObstacle(DrillProgress progress, ConsoleState state) {
     if ((state.service().marginKnown() && state.service().margin() < 0) || isUnanswered(state)) {
       return Optional.of(Finding.open(ChecklistMsg.UNSERVED));

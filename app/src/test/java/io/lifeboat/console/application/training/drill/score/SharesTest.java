@@ -193,6 +193,8 @@ class SharesTest {
 
     assertThat(ENGLISH.format(run.score().checklist().items().getFirst().detail()))
         .containsSubsequence("checkouts", "recommendations are answered, but not all searches");
+    assertThat(ENGLISH.format(run.score().checklist().items().getFirst().title()))
+        .isEqualTo("Clients are served, with exceptions");
   }
 
   @Test
