@@ -5,9 +5,9 @@ import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
-import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
@@ -126,12 +126,9 @@ record TourCard(Text text, @Nullable String target, List<String> subjects) {
         : new TourCard(Text.of(TourMsg.POLICY_ON), null, TRAFFIC);
   }
 
-  /** A card says that critical requests are served only when they are. */
+  /** A card says that critical requests are served only when the page says so too. */
   private static boolean copes(ConsoleState state) {
-    return TrafficSummary.of(state)
-        .filter(each -> each.total().refused() > 0)
-        .map(each -> each.of(RequestPriority.CRITICAL))
-        .filter(each -> each.served() > 0 && each.served() >= 0.95 * each.ended())
-        .isPresent();
+    return TrafficSummary.of(state).filter(each -> each.total().refused() > 0).isPresent()
+        && CustomerExperience.byPriority(state).getFirst().standing().isServed();
   }
 }
