@@ -322,7 +322,12 @@ public final class EventLogView extends BorderPane implements Foldable {
   private void showPlaceholder() {
     MessageKey none =
         topics.selected() == EventTopic.FAILOVERS ? FailoverMsg.NONE : UiMsg.OCCURRENCES_EMPTY;
-    list.setPlaceholder(Labels.line(i18n.bind(none), "empty-words"));
+    Label words = Labels.line(i18n.bind(none), "empty-words");
+    // With large text, the tools may leave the list less than a line.
+    words
+        .visibleProperty()
+        .bind(list.heightProperty().greaterThanOrEqualTo(words.heightProperty()));
+    list.setPlaceholder(words);
   }
 
   /** Sets the handler that looks up a term. */
