@@ -179,6 +179,9 @@ final class SwitchLine {
     boolean isStale = degradeSwitch == DegradeSwitch.STALE_READS;
     if (freesLoad(degradeSwitch, state)) {
       double percent = 100 * effect.loadShare();
+      if (degradeSwitch == DegradeSwitch.PAUSE_SCANS && CustomerExperience.isShop(state)) {
+        return Text.of(ShopMsg.WOULD_FREE_SEARCHES, percent, perSecond);
+      }
       return isStale && effect.answeredPerSecond() < 0.95 * effect.perSecond()
           ? Text.of(DegradationPanelMsg.WOULD_FREE_BUT, percent, perSecond, answered)
           : Text.of(DegradationPanelMsg.WOULD_FREE, percent, perSecond);

@@ -154,7 +154,7 @@ class DegradationModelsTest {
         .containsExactly(
             "Reduced · 6 s · chosen level",
             "Reduced was chosen by Grace",
-            "only on this gateway so far, and replicated with a quorum");
+            "only on this gateway until a quorum returns");
   }
 
   @Test
