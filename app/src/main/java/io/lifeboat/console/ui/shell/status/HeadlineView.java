@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.shell.status;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
+import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -38,6 +39,8 @@ final class HeadlineView extends StackPane {
     sentence.setTooltip(whole);
     getChildren().add(sentence);
     layoutBoundsProperty().subscribe(this::fitText);
+    // A sentence that arrives while the stage hides the bar is measured in another font.
+    sentence.textTruncatedProperty().subscribe(() -> FxThread.later(this::fitText));
   }
 
   /** Stops at the first form that fits in any size, or else at the shortest in the smallest. */
