@@ -5,6 +5,7 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
@@ -41,12 +42,22 @@ final class StatusLine extends HBox {
       return;
     }
     shown = model;
+    int length = textLength();
     leader.setText(i18n.text(model.leader()));
     quorum.setText(i18n.text(model.quorum()));
     writes.setText(i18n.text(model.writes()));
     Labels.setTroubled(writes, model.writesTone() == StatusModel.Tone.DOWN);
     tolerance.setText(model.tolerance() == null ? "" : i18n.text(model.tolerance()));
-    fit();
+    // Fitting applies styles, which is too costly for every new count of writes.
+    if (textLength() != length) {
+      fit();
+    }
+  }
+
+  private int textLength() {
+    return Stream.of(leader, quorum, writes, tolerance)
+        .mapToInt(part -> part.getText().length())
+        .sum();
   }
 
   /** A line that is too long gets smaller type, and then loses what the pages also show. */
