@@ -103,8 +103,8 @@ class FileCheckTest {
           DEMONSTRATION | 'do': 'kill' | 'do': 'fill-disk' | step "fill-disk" cannot run in a demonstration
           DEMONSTRATION | 'do': 'kill' | 'do': 'expire-certificate' | step "expire-certificate" cannot run
           DEMONSTRATION | 'do': 'kill' | 'do': 'small-quota' | step "small-quota" cannot run
-          DEMONSTRATION | leads.' | leads.', 'until': 'degraded' | warning: this part waits for "degraded"
-          DEMONSTRATION | leads.' | leads.', 'again': 'votes' | warning: "again" replays
+          DEMONSTRATION | dies?' | dies?', 'until': 'degraded' | warning: this part waits for "degraded"
+          DEMONSTRATION | dies?' | dies?', 'again': 'votes' | warning: "again" replays
           """)
   void findsWhatWouldFailOrHaveNoEffect(FileKind kind, String right, String wrong, String message)
       throws BadScenarioException {

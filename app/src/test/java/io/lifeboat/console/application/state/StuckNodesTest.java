@@ -122,7 +122,9 @@ class StuckNodesTest {
         .first()
         .asString()
         .contains(
-            "for 10 s (11 chunks so far)", "The link to it is disrupted", "50,000 bytes", "f2");
+            "for 10 s (11 chunks so far)",
+            "The link to it is disrupted",
+            "snapshots: at most 50,000 bytes");
     assertThat(snapshots(facts).getLast())
         .isEqualTo("The run ends while n3 is still receiving a snapshot from n1, after 45 s.");
   }
