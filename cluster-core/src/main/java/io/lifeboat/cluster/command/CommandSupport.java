@@ -29,6 +29,11 @@ public interface CommandSupport {
   /** Why the engine does not offer the command; empty when it does. */
   Optional<Explanation> refusalReason(Command command);
 
+  /** Why the command is not offered where the nodes run; empty when it is. */
+  default Optional<Explanation> refusalReason(Placement placement, Command command) {
+    return Optional.empty();
+  }
+
   /** Why its nodes cannot be placed like this; empty when they can. */
   default Optional<Explanation> refusalReason(Placement placement) {
     return Optional.empty();

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What scenarios, the hunt and the console need to know about one {@link CommandKind}.
+ * What scenarios, the hunt and the console need to know about one {@link CommandType}.
  *
  * @param type the command's record
  * @param family where the fault form lists it; null if the form does not offer it
@@ -120,14 +120,16 @@ public record Description(
     return NemesisCommand.Inject.class.isAssignableFrom(type);
   }
 
-  /** Whether it lasts until its duration ends or it is reverted. */
+  /** Whether it lasts until its duration ends or it is reverted. Damage lasts until a repair. */
   public boolean hasDuration() {
-    return Arguments.hasComponent(type, Arguments.DURATION);
+    return Arguments.hasComponent(type, Arguments.DURATION)
+        && !requires(Precondition.INTACT_MAJORITY);
   }
 
   /** Whether it can be told to leave fewer than a majority of intact copies. */
   public boolean hasEvenIfLast() {
-    return Arguments.hasComponent(type, Arguments.EVEN_IF_LAST);
+    return Arguments.hasComponent(type, Arguments.EVEN_IF_LAST)
+        && requires(Precondition.INTACT_MAJORITY);
   }
 
   public Parameter parameter(String name) {

@@ -43,6 +43,8 @@ public enum Explanation implements Template {
   PAXOS_REJOINED("wiped, and learned the promises and votes of the other members"),
 
   // etcd
+  UNKNOWN_FAULT("this version has no fault {0}"),
+  EFFECT_CONFIRMED("{0} has confirmed the effect"),
   NEEDS_ETCD("only the engine etcd offers this"),
   ETCD_MISSING(
       "etcd is not on the PATH; download it from https://etcd.io, and name it with --etcd PATH"),

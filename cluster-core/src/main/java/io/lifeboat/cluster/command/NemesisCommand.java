@@ -13,13 +13,15 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RetryMode;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Faults, and the commands that revert them. {@link CommandKind} describes each. A fault with a
- * {@code durationMs} of 0 stays until it is reverted; with any other duration it reverts itself
+ * Faults, and the commands that revert them. Each fault is a class in {@code nemesis}. A fault with
+ * a {@code durationMs} of 0 stays until it is reverted; with any other duration it reverts itself
  * afterwards.
  */
 public sealed interface NemesisCommand extends Command {
@@ -31,6 +33,36 @@ public sealed interface NemesisCommand extends Command {
   /** A command that adds a fault. It is refused while faults are locked. */
   sealed interface Inject extends NemesisCommand {
     long durationMs();
+  }
+
+  /**
+   * The command of every fault that has no record of its own. {@link CommandType#create} makes it.
+   *
+   * @param fault its word, which is also the name of its step
+   * @param node null for a fault of the whole cluster
+   * @param numbers the values of its parameters, by their names
+   * @param evenIfLast whether damage may leave fewer than a majority of intact copies
+   */
+  @JsonTypeName("fault")
+  record InjectFault(
+      String fault,
+      @Nullable NodeId node,
+      Map<String, Double> numbers,
+      boolean evenIfLast,
+      long durationMs)
+      implements Inject {
+    public InjectFault {
+      numbers = Collections.unmodifiableMap(new TreeMap<>(numbers));
+    }
+
+    /** 0 if it is missing. */
+    public double decimal(String parameter) {
+      return numbers.getOrDefault(parameter, 0.0);
+    }
+
+    public long whole(String parameter) {
+      return (long) decimal(parameter);
+    }
   }
 
   /**

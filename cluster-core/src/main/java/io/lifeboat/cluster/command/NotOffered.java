@@ -9,20 +9,19 @@ import io.lifeboat.cluster.text.Phrase;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The commands that are unavailable with an engine, a node placement or this system. The cluster,
  * scenarios and the console all use this class.
  */
 public final class NotOffered {
-  private static final boolean IS_LINUX = System.getProperty("os.name").startsWith("Linux");
 
   private NotOffered() {}
 
   /** Why the command is not offered; empty when it is. */
   public static Optional<Explanation> by(EngineKind engine, Placement placement, Command command) {
-    return by(engine, command).or(() -> Optional.ofNullable(by(placement, command)));
+    return by(engine, command)
+        .or(() -> CommandSupport.of(engine).refusalReason(placement, command));
   }
 
   /** Like {@link #by}, and also if this machine lacks a program or a permission for it. */
@@ -36,39 +35,6 @@ public final class NotOffered {
   public static Optional<Explanation> by(
       Algorithm algorithm, Placement placement, Command command) {
     return by(EngineKind.of(algorithm), placement, command);
-  }
-
-  private static @Nullable Explanation by(Placement placement, Command command) {
-    return switch (command) {
-      case OperatorCommand.ScrubNode _,
-          OperatorCommand.InspectRecords _,
-          OperatorCommand.RepairRecords _,
-          OperatorCommand.RecoverQuorum _,
-          NemesisCommand.DamageFiles _,
-          NemesisCommand.WipeDisk _ ->
-          placement == Placement.HOSTS ? Explanation.FILES_ELSEWHERE : null;
-      case NemesisCommand.CauseHazard c ->
-          switch (c.hazard()) {
-            case LOSE_HOST -> placement == Placement.HOSTS ? null : Explanation.NEEDS_HOSTS;
-            case EXHAUST_MEMORY ->
-                placement == Placement.THREADS ? Explanation.NEEDS_PROCESSES : null;
-            case FILL_DISK ->
-                switch (placement) {
-                  case THREADS -> Explanation.NEEDS_PROCESSES;
-                  case PROCESSES -> IS_LINUX ? null : Explanation.NO_PRLIMIT;
-                  case HOSTS -> null;
-                };
-            case SKEW_CLOCK,
-                EXPIRE_CERTIFICATE,
-                REPLACE_KEY,
-                STRANGER,
-                REFUSE_CONNECTIONS,
-                SMALL_QUOTA,
-                CORRUPT_STORE ->
-                null;
-          };
-      default -> null;
-    };
   }
 
   /** Why the engine does not offer the command, wherever the nodes run. */

@@ -16,21 +16,21 @@ public record Parameter(
     String name, boolean isWhole, double min, double max, double usual, @Nullable Double fallback) {
 
   /** The {@code max} of a parameter without an upper limit. */
-  static final long UNLIMITED = Long.MAX_VALUE;
+  public static final long UNLIMITED = Long.MAX_VALUE;
 
-  static Parameter whole(String name, long min, long max, long usual) {
+  public static Parameter whole(String name, long min, long max, long usual) {
     return new Parameter(name, true, (double) min, (double) max, (double) usual, (double) usual);
   }
 
-  static Parameter decimal(String name, double min, double max, double usual) {
+  public static Parameter decimal(String name, double min, double max, double usual) {
     return new Parameter(name, false, min, max, usual, usual);
   }
 
-  Parameter required() {
+  public Parameter required() {
     return new Parameter(name, isWhole, min, max, usual, null);
   }
 
-  Parameter ifOmitted(double value) {
+  public Parameter ifOmitted(double value) {
     return new Parameter(name, isWhole, min, max, usual, value);
   }
 

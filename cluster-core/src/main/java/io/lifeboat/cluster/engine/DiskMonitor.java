@@ -47,7 +47,7 @@ public final class DiskMonitor {
     void close();
   }
 
-  /** See {@link NodeProcess#delayDiskWrites}. It also applies to writes that are waiting. */
+  /** See {@link FaultPoints#delayDiskWrites}. It also applies to writes that are waiting. */
   public synchronized CompletableFuture<Long> setDelay(int ms) {
     firstDelayed.cancel(false);
     firstDelayed = ms == 0 ? CompletableFuture.completedFuture(0L) : new CompletableFuture<>();

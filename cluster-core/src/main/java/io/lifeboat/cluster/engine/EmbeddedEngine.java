@@ -2,10 +2,10 @@ package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.fault.FaultCapability;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.MessageClassifier;
@@ -22,15 +22,13 @@ public non-sealed interface EmbeddedEngine extends Engine {
   default Optional<Explanation> refusalReason(Command command) {
     boolean isRefused =
         command instanceof OperatorCommand.StartWithFlags
-            || command instanceof NemesisCommand.StarveHost
-            || command instanceof NemesisCommand.TearStore
-            || command instanceof NemesisCommand.DeleteWal
-            || command instanceof NemesisCommand.GrowStore
-            || (command instanceof NemesisCommand.CauseHazard c
-                && (c.hazard() == Hazard.SMALL_QUOTA || c.hazard() == Hazard.CORRUPT_STORE))
             || (command instanceof SwitchCommand.SetSwitch set
                 && set.name() == SwitchName.QUORUM_READS);
-    return isRefused ? Optional.of(Explanation.NEEDS_ETCD) : Optional.empty();
+    return isRefused
+        ? Optional.of(Explanation.NEEDS_ETCD)
+        : Faults.findMissing(
+            command,
+            needed -> needed == FaultCapability.EXTERNAL_PROGRAM ? Explanation.NEEDS_ETCD : null);
   }
 
   /** Recognises the engine's messages, so that faults can select them by kind. */

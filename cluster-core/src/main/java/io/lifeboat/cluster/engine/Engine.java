@@ -1,10 +1,16 @@
 package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandSupport;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.KeyLimits;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.Placement;
 import java.util.Collection;
+import java.util.Optional;
 
 /**
  * A consensus engine. Each one is a package below this one, which nothing else imports, and a line
@@ -38,6 +44,18 @@ public sealed interface Engine extends CommandSupport permits EmbeddedEngine, Ex
         .filter(engine -> files.stream().anyMatch(engine.files()::isOwnFile))
         .findFirst()
         .orElse((Engine) ENGINES.getFirst());
+  }
+
+  @Override
+  default Optional<Explanation> refusalReason(Placement placement, Command command) {
+    return switch (command) {
+      case OperatorCommand.ScrubNode _,
+          OperatorCommand.InspectRecords _,
+          OperatorCommand.RepairRecords _,
+          OperatorCommand.RecoverQuorum _ ->
+          Optional.of(Explanation.FILES_ELSEWHERE).filter(_ -> placement == Placement.HOSTS);
+      default -> Faults.findMissing(command, needed -> needed.lackedBy(placement));
+    };
   }
 
   boolean has(Capability capability);

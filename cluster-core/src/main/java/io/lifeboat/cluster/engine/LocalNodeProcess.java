@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A node that runs in this process. */
-public interface LocalNodeProcess extends NodeProcess {
+public interface LocalNodeProcess extends NodeProcess, FaultPoints {
   @Override
   ReplicaProbe probe();
 
@@ -21,6 +21,11 @@ public interface LocalNodeProcess extends NodeProcess {
   default CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(String key, long seed) {
     return runWithState(
         probe -> Optional.ofNullable(probe.tamper().changeSilently(key, new Random(seed))));
+  }
+
+  @Override
+  default CompletableFuture<Long> apply(NodeEffect effect, long amount) {
+    return effect.applyIn(this, amount);
   }
 
   @Override

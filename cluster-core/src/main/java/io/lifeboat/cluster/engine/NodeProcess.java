@@ -67,12 +67,8 @@ public interface NodeProcess {
   /** Cancels {@link #corruptNextPut}. The result is true if no write has been affected yet. */
   CompletableFuture<Boolean> cancelPutCorruption();
 
-  /**
-   * Delays each write of its log, term and vote; 0 ends that.
-   *
-   * @return how many milliseconds the first delayed write took; fails if there is none
-   */
-  CompletableFuture<Long> delayDiskWrites(int delayMs);
+  /** Has a fault act inside this node, and returns its answer. */
+  CompletableFuture<Long> apply(NodeEffect effect, long amount);
 
   /** Why it cannot be killed or frozen now; empty when it can. */
   default Optional<Phrase> refusalReason(FaultKind fault) {

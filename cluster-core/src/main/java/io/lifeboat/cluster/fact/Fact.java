@@ -1058,6 +1058,7 @@ public sealed interface Fact {
    * @param id "f1", "f2" …
    * @param remainingMs time until it reverts automatically, or null when it stays until reverted
    * @param evidence what verified the fault or why it failed, in English; else null
+   * @param name the fault's word if its kind is {@link FaultKind#OTHER}; else null
    */
   @JsonTypeName("fault-changed")
   record FaultChanged(
@@ -1067,11 +1068,23 @@ public sealed interface Fact {
       FaultPhase phase,
       @Nullable Long remainingMs,
       @Nullable String evidence,
-      Phrase explanation)
+      Phrase explanation,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String name)
       implements Fact {
     public FaultChanged {
       targets = List.copyOf(targets);
       explanation = LegacySentences.orParse(explanation, evidence);
+    }
+
+    public FaultChanged(
+        String id,
+        FaultKind fault,
+        List<NodeId> targets,
+        FaultPhase phase,
+        @Nullable Long remainingMs,
+        @Nullable String evidence,
+        Phrase explanation) {
+      this(id, fault, targets, phase, remainingMs, evidence, explanation, null);
     }
 
     public FaultChanged(
@@ -1089,6 +1102,11 @@ public sealed interface Fact {
           remainingMs,
           evidence,
           LegacySentences.orParse(null, evidence));
+    }
+
+    /** The word of its kind. Only {@link FaultKind#OTHER} has a {@code name} in its place. */
+    public String kindWord() {
+      return name != null ? name : fault.word();
     }
   }
 

@@ -17,16 +17,18 @@ import static io.lifeboat.cluster.hunt.Move.Family.SURROUNDINGS;
 import static io.lifeboat.cluster.hunt.Move.Family.SWITCHES;
 
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Parameter;
+import io.lifeboat.cluster.fault.FaultDefinition;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.scenario.EventKind;
-import io.lifeboat.cluster.scenario.StepKinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -65,9 +67,12 @@ final class Moves {
           List.of(MessageKind.CONFIGURE, MessageKind.MEMBERSHIP, MessageKind.INSTALL),
           List.of(MessageKind.CLIENT));
 
-  /** Steps that came after the hunt's release. As moves, they would change its seeds' plans. */
+  /**
+   * Operators' steps that came after the hunt's release. As moves, they would change its seeds'
+   * plans.
+   */
   static final Set<CommandKind> LEFT_OUT =
-      Set.of(CommandKind.DELETE_WAL, CommandKind.DELETE_OLD_LOAD, CommandKind.ACTIVATE_POLICY);
+      Set.of(CommandKind.DELETE_OLD_LOAD, CommandKind.ACTIVATE_POLICY);
 
   static final List<Move> ALL = all();
 
@@ -78,12 +83,10 @@ final class Moves {
     List<Move> moves = new ArrayList<>();
     Stream.of(nodeMoves(), environmentMoves(), linkMoves(), dataMoves(), serviceMoves())
         .forEach(moves::addAll);
-    for (CommandKind kind : CommandKind.values()) {
-      if (kind.description().isFault()
-          && !LEFT_OUT.contains(kind)
-          && StepKinds.names().contains(kind.word())
-          && moves.stream().noneMatch(move -> move.word().equals(kind.word()))) {
-        moves.add(defaultMove(kind));
+    for (FaultDefinition<?> fault : Faults.ALL) {
+      if (weightOf(fault.word()) > 0
+          && moves.stream().noneMatch(move -> move.word().equals(fault.word()))) {
+        moves.add(defaultMove(fault));
       }
     }
     return List.copyOf(moves);
@@ -95,75 +98,67 @@ final class Moves {
         new Move("add-node", MEMBERS, 1, JOIN, Moves::add),
         new Move("remove-node", MEMBERS, 5, CHANGE, Moves::remove),
         new Move("replace-node", MEMBERS, 5, JOIN, Moves::replace),
-        new Move("kill-new-member", MEMBERS, 2, JOIN, Moves::killNewMember),
+        episode("kill-new-member", MEMBERS, JOIN, Moves::killNewMember),
         new Move(
             "recover-quorum", RECOVERIES, 1, NOTHING, draft -> MajorityLoss.draw(draft, () -> {})),
         new Move("start-with-flags", CRASHES, 2, start, Moves::startWithFlags),
-        move(CommandKind.KILL, CRASHES, 4, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)),
-        move(CommandKind.FREEZE, CRASHES, 2, ELECTION),
+        fault(CommandKind.KILL, CRASHES, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)),
+        fault(CommandKind.FREEZE, CRASHES, ELECTION),
         move(CommandKind.RESTART, CRASHES, 2, start, draft -> draft.randomMs(0, 200)),
         move(CommandKind.ROLLING_RESTART, CRASHES, 1, ELECTION),
-        electionMove("step-down", 2, PlanDraft::leader),
-        electionMove("force-election", 3, PlanDraft::pickFollower),
+        electionMove("step-down", weightOf("step-down"), PlanDraft::leader),
+        electionMove("force-election", weightOf("force-election"), PlanDraft::pickFollower),
         electionMove("transfer-leadership", 3, PlanDraft::pickFollower),
-        move(CommandKind.SPLIT_VOTE, ELECTIONS, 1, ELECTION),
-        move(
-            CommandKind.FLAP_LEADER,
-            ELECTIONS,
-            1,
-            ELECTION,
-            draft -> 200 + draft.randomMs(0, 200)));
+        fault(CommandKind.SPLIT_VOTE, ELECTIONS, ELECTION),
+        fault(CommandKind.FLAP_LEADER, ELECTIONS, ELECTION, draft -> 200 + draft.randomMs(0, 200)));
   }
 
   private static List<Move> environmentMoves() {
     return List.of(
-        move(CommandKind.LOSE_HOST, SURROUNDINGS, 1, ELECTION),
-        move(CommandKind.EXHAUST_MEMORY, SURROUNDINGS, 1, ELECTION),
-        move(CommandKind.FILL_DISK, SURROUNDINGS, 1, ELECTION),
-        move(CommandKind.SKEW_CLOCK, SURROUNDINGS, 1, ELECTION),
-        move(CommandKind.EXPIRE_CERTIFICATE, SURROUNDINGS, 1, ELECTION, _ -> 0),
-        move(CommandKind.REPLACE_KEY, SURROUNDINGS, 1, ELECTION),
-        move(CommandKind.STRANGER, SURROUNDINGS, 1, ELECTION),
-        new Move("refuse-connections", SURROUNDINGS, 1, ELECTION, Moves::refuseConnections),
-        move(CommandKind.SMALL_QUOTA, SURROUNDINGS, 1, ELECTION),
-        new Move(
-            "corrupt-store", SURROUNDINGS, 1, REPAIR, draft -> damageStore(draft, "corrupt-store")),
-        new Move("tear-store", SURROUNDINGS, 1, REPAIR, draft -> damageStore(draft, "tear-store")),
-        move(CommandKind.SLOW_DISK, SURROUNDINGS, 2, ELECTION, draft -> draft.randomMs(10, 200)),
+        fault(CommandKind.LOSE_HOST, SURROUNDINGS, ELECTION),
+        fault(CommandKind.EXHAUST_MEMORY, SURROUNDINGS, ELECTION),
+        fault(CommandKind.FILL_DISK, SURROUNDINGS, ELECTION),
+        fault(CommandKind.SKEW_CLOCK, SURROUNDINGS, ELECTION),
+        fault(CommandKind.EXPIRE_CERTIFICATE, SURROUNDINGS, ELECTION, _ -> 0),
+        fault(CommandKind.REPLACE_KEY, SURROUNDINGS, ELECTION),
+        fault(CommandKind.STRANGER, SURROUNDINGS, ELECTION),
+        episode("refuse-connections", SURROUNDINGS, ELECTION, Moves::refuseConnections),
+        fault(CommandKind.SMALL_QUOTA, SURROUNDINGS, ELECTION),
+        episode(
+            "corrupt-store", SURROUNDINGS, REPAIR, draft -> damageStore(draft, "corrupt-store")),
+        episode("tear-store", SURROUNDINGS, REPAIR, draft -> damageStore(draft, "tear-store")),
+        fault(CommandKind.SLOW_DISK, SURROUNDINGS, ELECTION, draft -> draft.randomMs(10, 200)),
         move(CommandKind.RENEW_CERTIFICATES, SURROUNDINGS, 1, NOTHING));
   }
 
   private static List<Move> linkMoves() {
     return List.of(
-        move(CommandKind.ISOLATE, PARTITIONS, 2, ELECTION),
-        move(CommandKind.BRIDGE, PARTITIONS, 1, ELECTION),
-        move(CommandKind.MAJORITIES_RING, PARTITIONS, 1, ELECTION),
-        new Move("partition", PARTITIONS, 3, ELECTION, Moves::partition),
+        fault(CommandKind.ISOLATE, PARTITIONS, ELECTION),
+        fault(CommandKind.BRIDGE, PARTITIONS, ELECTION),
+        fault(CommandKind.MAJORITIES_RING, PARTITIONS, ELECTION),
+        episode("partition", PARTITIONS, ELECTION, Moves::partition),
         new Move("heal-all", PARTITIONS, 1, NOTHING, Moves::healAndRearm),
         new Move(
             "cut-links", MESSAGES, 8, ELECTION, draft -> addMessageKindFault(draft, "cut-links")),
-        new Move(
+        episode(
             "hold-messages",
             MESSAGES,
-            3,
             ELECTION,
             draft -> addMessageKindFault(draft, "hold-messages")),
-        new Move("disturb-links", MESSAGES, 2, NOTHING, Moves::disturb),
-        new Move("catch-message", MESSAGES, 1, NOTHING, Moves::catchMessage));
+        episode("disturb-links", MESSAGES, NOTHING, Moves::disturb),
+        episode("catch-message", MESSAGES, NOTHING, Moves::catchMessage));
   }
 
   private static List<Move> dataMoves() {
     return List.of(
-        new Move(
+        episode(
             "damage-files",
             DAMAGE,
-            4,
             List.of(EventKind.DAMAGE_FOUND, EventKind.REPAIR_STARTED),
             draft -> damage(draft, draft.dice.chance(55) ? draft.leader() : draft.pickFollower())),
-        new Move(
+        episode(
             "wipe-disk",
             DAMAGE,
-            1,
             List.of(EventKind.DAMAGE_FOUND, EventKind.NODE_STARTED),
             draft ->
                 wipe(draft, draft.dice.chance(30) ? draft.knownLeader() : draft.pickFollower())),
@@ -179,8 +174,8 @@ final class Moves {
         move(CommandKind.SCRUB, REPAIRS, 1, NOTHING),
         move(CommandKind.COMPARE, REPAIRS, 1, NOTHING),
         new Move("repair-records", REPAIRS, 1, NOTHING, Moves::repairRecords),
-        new Move("change-state", MEMORY, 1, REPAIR, Moves::changeState),
-        new Move("apply-wrongly", MEMORY, 3, REPAIR, Moves::applyWrongly),
+        episode("change-state", MEMORY, REPAIR, Moves::changeState),
+        episode("apply-wrongly", MEMORY, REPAIR, Moves::applyWrongly),
         move(CommandKind.BACK_UP, BACKUPS, 1, NOTHING),
         backupMove("verify-backup", 1, NOTHING),
         backupMove("restore", 6, List.of(EventKind.RESTORE_STARTED)));
@@ -188,10 +183,14 @@ final class Moves {
 
   private static List<Move> serviceMoves() {
     return List.of(
-        loadMove("load-burst", Moves::burst),
-        loadMove("overload", draft -> draft.addStep("overload", DURATION, draft.randomMs(50, 200))),
-        move(CommandKind.HOT_KEY, LOAD, 1, NOTHING, draft -> draft.dice.between(50, 100)),
-        move(CommandKind.SLOW_CLIENT, LOAD, 1, NOTHING, draft -> draft.randomMs(10, 100)),
+        episode("load-burst", LOAD, NOTHING, Moves::burst),
+        episode(
+            "overload",
+            LOAD,
+            NOTHING,
+            draft -> draft.addStep("overload", DURATION, draft.randomMs(50, 200))),
+        fault(CommandKind.HOT_KEY, LOAD, NOTHING, draft -> draft.dice.between(50, 100)),
+        fault(CommandKind.SLOW_CLIENT, LOAD, NOTHING, draft -> draft.randomMs(10, 100)),
         loadMove("workload", Moves::changeWorkload),
         loadMove("client-write", Moves::write),
         loadMove("client-read", draft -> draft.addStep("client-read", "key", key(draft))),
@@ -205,6 +204,28 @@ final class Moves {
   }
 
   // Shapes that several moves share
+
+  private static int weightOf(String fault) {
+    return Faults.named(fault).orElseThrow().described().huntWeight();
+  }
+
+  /** A fault with the steps that it needs before or after it. */
+  private static Move episode(
+      String fault, Move.Family family, List<EventKind> causes, Consumer<PlanDraft> draw) {
+    return new Move(fault, family, weightOf(fault), causes, draw);
+  }
+
+  private static Move fault(CommandKind kind, Move.Family family, List<EventKind> causes) {
+    return move(kind, family, weightOf(kind.word()), causes);
+  }
+
+  private static Move fault(
+      CommandKind kind,
+      Move.Family family,
+      List<EventKind> causes,
+      ToIntFunction<PlanDraft> value) {
+    return move(kind, family, weightOf(kind.word()), causes, value);
+  }
 
   /** The step as it is described: with a target and a duration if it takes them. */
   private static Move move(
@@ -230,12 +251,12 @@ final class Moves {
   }
 
   /** The move of a fault that is not listed above. Its numbers are at most the usual ones. */
-  static Move defaultMove(CommandKind kind) {
+  static Move defaultMove(CommandType kind) {
     Description description = kind.description();
     return new Move(
         kind.word(),
         description.requires(Precondition.INTACT_MAJORITY) ? DAMAGE : SURROUNDINGS,
-        1,
+        weightOf(kind.word()),
         ELECTION,
         draft ->
             addStep(draft, kind, description.parameters(), each -> drawUpToUsual(draft, each)));
@@ -250,7 +271,7 @@ final class Moves {
 
   private static void addStep(
       PlanDraft draft,
-      CommandKind kind,
+      CommandType kind,
       List<Parameter> parameters,
       Function<Parameter, Number> value) {
     List<Object> fields = new ArrayList<>();

@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.model;
 
-/** The kinds of faults. */
+import java.util.Locale;
+
+/** The kinds of effects that facts report. Several faults may have the same. */
 public enum FaultKind {
   KILL,
   FREEZE,
@@ -47,5 +49,12 @@ public enum FaultKind {
   /** A node's process gets the processor only for moments. */
   STARVED_HOST,
   /** A client writes so much that the store grows towards its quota. */
-  GROWTH
+  GROWTH,
+  /** Stands for all other faults. Their facts have a name that tells them apart. */
+  OTHER;
+
+  /** The end of its message keys, such as "slow-disk". */
+  public String word() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
 }

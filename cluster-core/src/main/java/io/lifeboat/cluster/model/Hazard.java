@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * Faults in a node's environment that share one command, because recordings store them so. A new
- * fault gets a record of its own instead.
+ * fault needs no constant here.
  */
 public enum Hazard {
   /** Every node on its host is killed. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One fault in the ledger.
  *
+ * @param kindWord tells the faults of the kind {@link FaultKind#OTHER} apart
  * @param cause the command that injected it
  * @param sinceMicros when it was injected, on the clock of the facts
  * @param expiresAtMicros when it reverts automatically, on the clock of the facts, or null
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record ActiveFault(
     String id,
     FaultKind kind,
+    String kindWord,
     List<NodeId> targets,
     FaultPhase phase,
     CommandId cause,
@@ -27,7 +29,7 @@ public record ActiveFault(
     @Nullable Long expiresAtMicros) {
 
   ActiveFault withPhase(FaultPhase next) {
-    return new ActiveFault(id, kind, targets, next, cause, sinceMicros, expiresAtMicros);
+    return new ActiveFault(id, kind, kindWord, targets, next, cause, sinceMicros, expiresAtMicros);
   }
 
   /** The fact that reports its current phase. */
@@ -42,6 +44,7 @@ public record ActiveFault(
         phase,
         remaining,
         text,
-        Objects.requireNonNullElse(evidence, Phrase.EMPTY));
+        Objects.requireNonNullElse(evidence, Phrase.EMPTY),
+        kind == FaultKind.OTHER ? kindWord : null);
   }
 }

@@ -33,15 +33,15 @@ public final class DamagedReplicas {
   }
 
   /** Marks a node that will apply a write wrongly, however intact a comparison finds it. */
-  void markWrongWritePending(NodeId node) {
+  public void markWrongWritePending(NodeId node) {
     badNextWrite.add(node);
   }
 
-  void clearWrongWritePending(NodeId node) {
+  public void clearWrongWritePending(NodeId node) {
     badNextWrite.remove(node);
   }
 
-  boolean areFilesDamaged(NodeId node) {
+  public boolean areFilesDamaged(NodeId node) {
     return badFiles.contains(node);
   }
 

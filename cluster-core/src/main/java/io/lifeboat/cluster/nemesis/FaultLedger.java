@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.nemesis;
 
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.fault.FaultDescription;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
@@ -19,12 +20,23 @@ public final class FaultLedger {
 
   /** Adds a fault in its first phase. A duration of 0 means until it is reverted. */
   public ActiveFault add(
-      FaultKind kind, List<NodeId> targets, CommandId cause, long nowMicros, long durationMs) {
+      FaultDescription type,
+      List<NodeId> targets,
+      CommandId cause,
+      long nowMicros,
+      long durationMs) {
     String id = "f" + ++lastNumber;
     Long expires = durationMs > 0 ? nowMicros + durationMs * 1_000 : null;
     ActiveFault fault =
         new ActiveFault(
-            id, kind, List.copyOf(targets), FaultPhase.INJECTING, cause, nowMicros, expires);
+            id,
+            type.kind(),
+            type.kindWord(),
+            List.copyOf(targets),
+            FaultPhase.INJECTING,
+            cause,
+            nowMicros,
+            expires);
     active.put(id, fault);
     return fault;
   }

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fault.FaultDescription;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
@@ -15,6 +16,7 @@ import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,41 +38,6 @@ public final class FaultLifecycle {
     this.context = context;
   }
 
-  /** The effect of a fault, and how it is reverted. */
-  interface Injection {
-
-    /** For a fault that leaves nothing to revert, or damage that only a repair removes. */
-    Injection IRREVERSIBLE = (fault, cause) -> CompletableFuture.completedFuture(null);
-
-    /** For a fault that is reverted at once, and that reports its own evidence. */
-    static Injection revertedBy(BiConsumer<ActiveFault, CommandId> revert) {
-      return (fault, cause) -> {
-        revert.accept(fault, cause);
-        return CompletableFuture.completedFuture(null);
-      };
-    }
-
-    /** Reverts the fault exactly. The stage may complete later. */
-    CompletableFuture<?> revert(ActiveFault fault, CommandId cause);
-
-    /**
-     * What proves the effect, or null while there is no proof. Called a few times a second until
-     * the fault is verified. A fault whose proof is an event calls {@link #markVerified} instead.
-     *
-     * @param counted the messages on all links in the last complete period, which started after the
-     *     fault
-     */
-    default @Nullable Phrase evidence(ActiveFault fault, List<LinkCount> counted) {
-      return null;
-    }
-
-    /** Any node has a new process, which is not on the network yet. */
-    default void onNodeOpened(ActiveFault fault, NodeHandle handle, @Nullable CommandId cause) {}
-
-    /** Receives the same counts as {@link #evidence}, for as long as the fault is active. */
-    default void onTraffic(ActiveFault fault, List<LinkCount> counted) {}
-  }
-
   /** Whether faults are locked. Callable from any thread. */
   public boolean isLocked() {
     return blocked;
@@ -83,8 +50,12 @@ public final class FaultLifecycle {
 
   /** Adds a fault to the ledger. The caller then injects it and calls {@link #markRunning}. */
   ActiveFault register(
-      FaultKind kind, List<NodeId> targets, CommandId id, long durationMs, Injection injection) {
-    ActiveFault fault = ledger.add(kind, targets, id, context.facts.nowMicros(), durationMs);
+      FaultDescription type,
+      List<NodeId> targets,
+      CommandId id,
+      long durationMs,
+      Injection injection) {
+    ActiveFault fault = ledger.add(type, targets, id, context.facts.nowMicros(), durationMs);
     injections.put(fault.id(), injection);
     context.publish(fault.asFact(context.facts.nowMicros(), null), id);
     if (durationMs > 0) {
@@ -94,20 +65,12 @@ public final class FaultLifecycle {
     return fault;
   }
 
-  /** Adds a fault on one node to the ledger, and marks it as running at once. */
-  ActiveFault begin(
-      FaultKind kind, NodeId target, CommandId id, long durationMs, Injection injection) {
-    ActiveFault fault = register(kind, List.of(target), id, durationMs, injection);
-    markRunning(fault);
-    return fault;
-  }
-
-  void markRunning(ActiveFault fault) {
+  public void markRunning(ActiveFault fault) {
     changePhase(fault.id(), FaultPhase.RUNNING, null, fault.cause());
   }
 
   /** Marks a fault as verified by a fact. */
-  void markVerified(String id, Phrase evidence) {
+  public void markVerified(String id, Phrase evidence) {
     ledger
         .find(id)
         .filter(fault -> fault.phase() == FaultPhase.RUNNING)
@@ -115,7 +78,7 @@ public final class FaultLifecycle {
   }
 
   /** Whether the fault is active, verified or not, and is not being reverted. */
-  boolean isRunning(String id) {
+  public boolean isRunning(String id) {
     return ledger
         .find(id)
         .map(ActiveFault::phase)
@@ -129,7 +92,7 @@ public final class FaultLifecycle {
   }
 
   /** Marks a fault that ends as soon as it has had its effect. */
-  Outcome markDone(ActiveFault fault, Phrase evidence) {
+  public Outcome markDone(ActiveFault fault, Phrase evidence) {
     markVerified(fault.id(), evidence);
     markCompleted(fault.id(), null, fault.cause());
     return new Outcome.Ok(evidence);
@@ -143,7 +106,7 @@ public final class FaultLifecycle {
     }
   }
 
-  void markFailed(String id, Phrase reason, @Nullable CommandId cause) {
+  public void markFailed(String id, Phrase reason, @Nullable CommandId cause) {
     changePhase(id, FaultPhase.FAILED, reason, cause);
   }
 
@@ -178,10 +141,18 @@ public final class FaultLifecycle {
 
   /** Lets the active faults act on the new process of a node, before it joins. */
   public void onNodeOpened(NodeHandle handle, @Nullable CommandId cause) {
+    forEachRunning((injection, fault) -> injection.onNodeOpened(fault, handle, cause));
+  }
+
+  public void onEndpointAdded(NodeId added, CommandId cause) {
+    forEachRunning((injection, fault) -> injection.onEndpointAdded(fault, added, cause));
+  }
+
+  private void forEachRunning(BiConsumer<Injection, ActiveFault> action) {
     for (ActiveFault fault : ledger.all()) {
       Injection injection = injections.get(fault.id());
       if (injection != null && isRunning(fault.id())) {
-        injection.onNodeOpened(fault, handle, cause);
+        action.accept(injection, fault);
       }
     }
   }
@@ -190,11 +161,26 @@ public final class FaultLifecycle {
     return ledger.faultsOn(node, kind);
   }
 
-  boolean isActive(NodeId node, FaultKind kind) {
-    return !faultsOn(node, kind).isEmpty();
+  /** Whether this fault is active on the node, or anywhere if that is null. */
+  public boolean isActive(FaultDescription type, @Nullable NodeId node) {
+    return ledger.all().stream()
+        .filter(fault -> fault.kindWord().equals(type.kindWord()))
+        .anyMatch(fault -> node == null || fault.targets().contains(node));
   }
 
-  List<ActiveFault> faultsOfKind(FaultKind kind) {
+  /** The injections of this class by the ids of their faults, without those being reverted. */
+  public <T extends Injection> Map<String, T> injections(Class<T> type) {
+    Map<String, T> found = new LinkedHashMap<>();
+    for (ActiveFault fault : ledger.all()) {
+      Injection injection = injections.get(fault.id());
+      if (type.isInstance(injection) && fault.phase() != FaultPhase.REVERTING) {
+        found.put(fault.id(), type.cast(injection));
+      }
+    }
+    return found;
+  }
+
+  public List<ActiveFault> faultsOfKind(FaultKind kind) {
     return ledger.all().stream().filter(fault -> fault.kind() == kind).toList();
   }
 
@@ -238,7 +224,7 @@ public final class FaultLifecycle {
   }
 
   /** Reverts a fault that could only be injected in part. It ends as failed. */
-  void rollBack(String id, Phrase reason, CommandId cause) {
+  public void rollBack(String id, Phrase reason, CommandId cause) {
     Injection injection = injections.get(id);
     Optional<ActiveFault> fault = ledger.find(id);
     if (injection == null || fault.isEmpty() || fault.get().phase() == FaultPhase.REVERTING) {

@@ -1,4 +1,6 @@
-/** The faults: how they are injected, verified and reverted. */
+/**
+ * What can go wrong. Each class in the packages below this one is a {@code Fault}, or serves some.
+ */
 @NullMarked
 package io.lifeboat.cluster.nemesis;
 

@@ -11,11 +11,6 @@ public interface ExternalNodeProcess extends ObservedNodeProcess {
   /** Protects its connections, or stops doing so. */
   void setCredentials(@Nullable Credentials credentials);
 
-  void leakMemory();
-
-  /** Makes its file writes fail until the process ends. */
-  CompletableFuture<Void> failFileWrites();
-
   /** Completes with the reason when the process has ended. */
   CompletableFuture<Phrase> onExit();
 }

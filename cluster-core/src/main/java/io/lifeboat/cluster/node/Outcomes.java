@@ -33,6 +33,11 @@ public final class Outcomes {
     return CompletableFuture.completedFuture(new Outcome.Fail(reason, explanation));
   }
 
+  /** For an error after which the command may have had an effect. */
+  public static CompletableFuture<Outcome> notKnown(Throwable error) {
+    return CompletableFuture.completedFuture(new Outcome.Info(reasonOf(error)));
+  }
+
   /** Refuses a command that needs a running node, with the state that the node is in. */
   public static CompletableFuture<Outcome> unavailable(NodeHandle handle) {
     return fail(FailReason.WRONG_STATE, handle.unavailableReason(), handle.node());

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.detection.files.RecordChecksumWriter;
 import io.lifeboat.cluster.detection.files.ScanFindings;
 import io.lifeboat.cluster.detection.files.StartCheck;
@@ -9,8 +10,10 @@ import io.lifeboat.cluster.engine.EmbeddedEngine;
 import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.LocalNodeProcess;
+import io.lifeboat.cluster.engine.NodeEffect;
 import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
 import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
@@ -58,8 +61,8 @@ final class HostedNode implements LeaderListener {
   private volatile Set<SwitchName> switchesOn = Set.of(SwitchName.values());
   private volatile boolean isProtected;
 
-  /** A file limit can end the node at once, but the console must first hear that it is set. */
-  private volatile CompletableFuture<Void> limitReported = CompletableFuture.completedFuture(null);
+  /** A fault can end the node at once, but the console must first hear that it has acted. */
+  private volatile CompletableFuture<Void> effectReported = CompletableFuture.completedFuture(null);
 
   HostedNode(ToNode.Open open, ConsoleChannel console) throws IOException {
     this.self = open.node();
@@ -123,7 +126,7 @@ final class HostedNode implements LeaderListener {
           process.unfreeze();
         }
       }
-      case ToNode.LeakMemory _ -> currentProcess.leakMemory(thread);
+
       case ToNode.Stop _ -> {
         handle.terminate(NodeStatus.STOPPED);
         factory.close(self, process).whenComplete((closed, error) -> console.exit(0));
@@ -134,8 +137,8 @@ final class HostedNode implements LeaderListener {
 
   private void answer(long id, NodeRequest request) {
     CompletableFuture<Void> answered = new CompletableFuture<>();
-    if (request instanceof NodeRequest.LimitFiles) {
-      limitReported = answered;
+    if (request instanceof NodeRequest.ApplyEffect(String fault, _) && stopsNode(fault)) {
+      effectReported = answered;
     }
     CompletableFuture.completedFuture(request)
         .thenCompose(this::handleRequest)
@@ -150,8 +153,14 @@ final class HostedNode implements LeaderListener {
             });
   }
 
+  private static boolean stopsNode(String fault) {
+    return Faults.named(fault)
+        .filter(known -> known.description().effect() == Description.Effect.STOPS_NODE)
+        .isPresent();
+  }
+
   private void exitBroken(Phrase reason) {
-    limitReported.thenRun(
+    effectReported.thenRun(
         () -> {
           console.send(new FromNode.Broken(reason));
           console.exit(1);
@@ -169,8 +178,8 @@ final class HostedNode implements LeaderListener {
       case NodeRequest.StartElection _ -> process.startElection();
       case NodeRequest.ChangeSilently(String key, long seed) -> process.corruptValue(key, seed);
       case NodeRequest.ApplyRightly _ -> process.cancelPutCorruption();
-      case NodeRequest.DelayDiskWrites(int delayMs) -> process.delayDiskWrites(delayMs);
-      case NodeRequest.LimitFiles _ -> CurrentProcess.failFileWrites();
+      case NodeRequest.ApplyEffect(String fault, long amount) ->
+          process.apply((NodeEffect) Faults.named(fault).orElseThrow(), amount);
       case NodeRequest.JoinAsLearner join -> {
         startReports();
         yield membership().joinAsLearner(join.contacts(), join.cause());

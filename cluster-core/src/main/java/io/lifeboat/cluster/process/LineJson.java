@@ -11,7 +11,7 @@ final class LineJson {
    * The protocol version. Increase it whenever the messages change, because hosts may run other
    * versions.
    */
-  static final int VERSION = 4;
+  static final int VERSION = 5;
 
   private static final JsonMapper MAPPER =
       FactJson.with(ToNode.class, NodeRequest.class, FromNode.class, AgentMessage.class);

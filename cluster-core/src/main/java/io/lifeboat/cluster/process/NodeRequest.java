@@ -31,9 +31,8 @@ sealed interface NodeRequest {
 
   record ApplyRightly() implements NodeRequest {}
 
-  record DelayDiskWrites(int delayMs) implements NodeRequest {}
-
-  record LimitFiles() implements NodeRequest {}
+  /** Calls the {@code NodeEffect} of the fault with this word. */
+  record ApplyEffect(String fault, long amount) implements NodeRequest {}
 
   record JoinAsLearner(List<NodeId> contacts, @Nullable CommandId cause) implements NodeRequest {}
 

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.JournaledNodeProcess;
+import io.lifeboat.cluster.engine.NodeEffect;
 import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
 import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
 import io.lifeboat.cluster.model.FaultKind;
@@ -111,8 +112,9 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
   }
 
   @Override
-  public CompletableFuture<Long> delayDiskWrites(int delayMs) {
-    return channel.request(new NodeRequest.DelayDiskWrites(delayMs), Long.class, LONG_SECONDS);
+  public CompletableFuture<Long> apply(NodeEffect effect, long amount) {
+    NodeRequest request = new NodeRequest.ApplyEffect(effect.word(), amount);
+    return channel.request(request, Long.class, LONG_SECONDS);
   }
 
   @Override
@@ -150,16 +152,6 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
   @Override
   public OptionalLong sentMessageCount() {
     return machine.isResponding() ? OptionalLong.of(channel.received.get()) : OptionalLong.empty();
-  }
-
-  @Override
-  public void leakMemory() {
-    channel.send(new ToNode.LeakMemory());
-  }
-
-  @Override
-  public CompletableFuture<Void> failFileWrites() {
-    return channel.request(new NodeRequest.LimitFiles(), Void.class);
   }
 
   @Override

@@ -66,8 +66,6 @@ sealed interface ToNode {
 
   record Freeze(boolean frozen) implements ToNode {}
 
-  record LeakMemory() implements ToNode {}
-
   /** Close the files, store their checksums, and exit. */
   record Stop() implements ToNode {}
 

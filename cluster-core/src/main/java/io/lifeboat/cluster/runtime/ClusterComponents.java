@@ -36,22 +36,10 @@ import io.lifeboat.cluster.membership.RollingRestart;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Strategy;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.cluster.nemesis.ConnectionFaults;
+import io.lifeboat.cluster.nemesis.CertificateRenewal;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
-import io.lifeboat.cluster.nemesis.DiskFaults;
 import io.lifeboat.cluster.nemesis.FaultLifecycle;
-import io.lifeboat.cluster.nemesis.FileFaults;
-import io.lifeboat.cluster.nemesis.HostFaults;
-import io.lifeboat.cluster.nemesis.IdentityFaults;
-import io.lifeboat.cluster.nemesis.LeadershipFaults;
-import io.lifeboat.cluster.nemesis.LinkFaults;
-import io.lifeboat.cluster.nemesis.LoadFaults;
-import io.lifeboat.cluster.nemesis.MachineFaults;
-import io.lifeboat.cluster.nemesis.NewMemberFault;
-import io.lifeboat.cluster.nemesis.ProcessFaults;
-import io.lifeboat.cluster.nemesis.QuotaFaults;
-import io.lifeboat.cluster.nemesis.StateFaults;
-import io.lifeboat.cluster.nemesis.StoreFaults;
+import io.lifeboat.cluster.nemesis.Nemesis;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
@@ -217,14 +205,9 @@ final class ClusterComponents {
     }
     this.processes = new NodeProcesses(context, faults, nodes, security, digests::forget);
     RollingRestart rollingRestart = new RollingRestart(context, processes);
-    LinkFaults links = new LinkFaults(context, faults);
-    LeadershipFaults leadership = new LeadershipFaults(context, faults, links);
-    this.membership = new MembershipChanges(context, processes, links::onEndpointAdded);
-    LoadFaults load = new LoadFaults(faults, workload, gateway);
+    this.membership = new MembershipChanges(context, processes, faults::onEndpointAdded);
     this.checksums = new RecordChecksumWriter(context);
     this.scans = new BackgroundScanner(context, findings, switchesOn::contains);
-    FileFaults fileFaults = new FileFaults(context, faults, copies);
-    StateFaults stateFaults = new StateFaults(context, faults, copies);
     ReplicaArbiter arbiter = new ReplicaArbiter();
     copiedIndices.forEach(arbiter::onStateCopied);
     DigestBarrier digestBarrier =
@@ -277,10 +260,7 @@ final class ClusterComponents {
             settings,
             InstantSource.system());
     idleMode.onChange(() -> workload.setBatched(idleMode.isIdle()));
-    this.sampler = new ClusterSampler(context, gateway, links, faults, digests, writes, quota);
-    ProcessFaults processFaults = new ProcessFaults(context, faults, processes);
-    NewMemberFault newMember = new NewMemberFault(processFaults);
-    membership.onAdded(newMember::onVoterAdded);
+    this.sampler = new ClusterSampler(context, gateway, faults, digests, writes, quota);
     if (program == null) {
       this.external = null;
     } else {
@@ -290,15 +270,22 @@ final class ClusterComponents {
           new ExternalParts(
               program.cluster,
               new ExternalMembers(context, program.cluster, processes, membership),
-              new QuotaFaults(context, faults, processes, program.cluster),
-              new StoreFaults(context, faults, processFaults, program.cluster),
-              new HostFaults(context, faults, program.cluster),
               new HashComparison(context, program.cluster));
     }
     this.silent = new SilentProcessMonitor(context);
     ClientSide clientSide =
         new ClientSide(workload, clients, values, new OldLoadKeys(clients, threads.backups));
-    IdentityFaults identities = new IdentityFaults(context, faults, security);
+    Nemesis.Parts exposed =
+        new Nemesis.Parts(
+            context,
+            faults,
+            processes,
+            copies,
+            security,
+            workload,
+            gateway,
+            clientSide,
+            program == null ? null : program.cluster);
     QuorumRecovery quorum =
         new QuorumRecovery(
             context, processes, client, writes, kept -> onQuorumRecovered(settings, kept));
@@ -310,27 +297,10 @@ final class ClusterComponents {
             clientSide,
             new LogCommands(context, compactions, scans, states),
             new OperatorCommands.Recovery(scans, comparison, repairs, backups, quorum),
-            identities,
+            new CertificateRenewal(exposed),
             external);
-    NemesisCommands nemesis =
-        new NemesisCommands(
-            context,
-            faults,
-            new NemesisCommands.Nodes(
-                processFaults,
-                newMember,
-                new MachineFaults(context, faults, processes, processFaults),
-                silent),
-            new NemesisCommands.Network(
-                links, new ConnectionFaults(context, faults, links), identities),
-            new NemesisCommands.Storage(
-                fileFaults,
-                stateFaults,
-                new DiskFaults(context, faults, processes, processFaults, copies)),
-            leadership,
-            load,
-            clientSide,
-            external);
+    Nemesis nemesis = new Nemesis(exposed, silent);
+    membership.onAdded(nemesis::onVoterAdded);
     this.handlers =
         new CommandHandlers(
             context,

@@ -9,7 +9,6 @@ import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.nemesis.FaultLifecycle;
-import io.lifeboat.cluster.nemesis.LinkFaults;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.storage.keyvalue.ReplicaView;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class ClusterSampler {
   private final ClusterContext context;
   private final Gateway gateway;
-  private final LinkFaults links;
   private final FaultLifecycle faults;
   private final DigestSampler digests;
   private final WriteLedger writes;
@@ -32,12 +30,12 @@ final class ClusterSampler {
   private long lastUsedBytes = -1;
   private long lastTrafficMicros;
   private boolean hadTraffic;
+  private long reportedInFlight;
   private Fact.WritesCounted lastCounted = new Fact.WritesCounted(0, 0L);
 
   ClusterSampler(
       ClusterContext context,
       Gateway gateway,
-      LinkFaults links,
       FaultLifecycle faults,
       DigestSampler digests,
       WriteLedger writes,
@@ -46,7 +44,6 @@ final class ClusterSampler {
     this.writes = writes;
     this.context = context;
     this.gateway = gateway;
-    this.links = links;
     this.faults = faults;
     this.digests = digests;
   }
@@ -73,10 +70,19 @@ final class ClusterSampler {
           FactRecord.CONDUCTOR,
           new Fact.Traffic(Math.max(1, (now - lastTrafficMicros) / 1_000), traffic));
     }
-    links.publishInFlight();
+    publishInFlight();
     faults.verify(counted, lastTrafficMicros);
     lastTrafficMicros = now;
     hadTraffic = !counted.isEmpty();
+  }
+
+  /** Reports the messages in flight, and once more when there are none. */
+  private void publishInFlight() {
+    Fact.MessagesInFlight now = context.network.inFlight();
+    if (now.total() > 0 || reportedInFlight > 0) {
+      reportedInFlight = now.total();
+      context.publish(now, null);
+    }
   }
 
   private void countWrites() {

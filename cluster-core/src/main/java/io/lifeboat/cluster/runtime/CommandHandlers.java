@@ -12,6 +12,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.nemesis.Nemesis;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
 import java.util.Optional;
@@ -19,10 +20,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Checks a command and passes it to the handler of its family. */
 record CommandHandlers(
-    ClusterContext context,
-    OperatorCommands operator,
-    NemesisCommands nemesis,
-    SwitchCommands switches) {
+    ClusterContext context, OperatorCommands operator, Nemesis nemesis, SwitchCommands switches) {
 
   CompletableFuture<Outcome> handle(CommandId id, Command command) {
     Optional<Explanation> missing =

@@ -1,10 +1,12 @@
 package io.lifeboat.cluster.runtime;
 
 import com.google.common.math.LongMath;
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.fault.FaultDescription;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.NodeId;
 import java.time.Duration;
 import java.util.Optional;
@@ -55,12 +57,8 @@ final class CommandLimits {
       case OperatorCommand.LocalRead c -> Optional.of(c.node());
       case OperatorCommand.ScrubNode c -> Optional.of(c.node());
       case OperatorCommand.TransferLeadership c -> Optional.of(c.node());
-      case NemesisCommand.StepDown c -> Optional.of(c.node());
-      case NemesisCommand.ForceElection c -> Optional.of(c.node());
-      case NemesisCommand.ChangeState c -> Optional.of(c.node());
-      case NemesisCommand.CauseHazard c
-          when c.hazard() != Hazard.LOSE_HOST && c.hazard() != Hazard.SMALL_QUOTA ->
-          Optional.of(c.node());
+      case NemesisCommand.Inject c ->
+          Faults.describe(c).filter(FaultDescription::awaitsNode).map(_ -> Arguments.of(c).node());
       default -> Optional.empty();
     };
   }

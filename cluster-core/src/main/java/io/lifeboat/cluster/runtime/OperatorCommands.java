@@ -11,7 +11,7 @@ import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.membership.RollingRestart;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.nemesis.IdentityFaults;
+import io.lifeboat.cluster.nemesis.CertificateRenewal;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.recovery.backup.BackupService;
@@ -28,7 +28,7 @@ record OperatorCommands(
     ClientSide clients,
     LogCommands logs,
     Recovery recovery,
-    IdentityFaults identities,
+    CertificateRenewal certificates,
     @Nullable ExternalParts external) {
 
   /** Starts and stops nodes, and changes who is a member and who leads. */
@@ -91,8 +91,7 @@ record OperatorCommands(
           recovery.repairs().rebuild(id, context.nodeHandle(node));
       case OperatorCommand.RepairRecords(NodeId node) ->
           recovery.repairs().repairRecords(id, context.nodeHandle(node));
-      case OperatorCommand.RenewCertificates() ->
-          external == null ? identities.renew(id) : external.hosts().renewCertificates(id);
+      case OperatorCommand.RenewCertificates() -> certificates.renew(id);
       case OperatorCommand.BackUp() -> recovery.backups().backUp(id);
       case OperatorCommand.VerifyBackup(String name) -> recovery.backups().verify(id, name);
       case OperatorCommand.RestoreBackup c ->

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.scenario;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Parameter;
@@ -30,24 +31,24 @@ final class DescribedSteps {
 
   private DescribedSteps() {}
 
-  static Kind of(CommandKind kind) {
+  static Kind of(CommandType kind) {
     return new Kind(
         fields(kind, List.of()), (step, context) -> read(kind, Arguments.NONE, step, context));
   }
 
   /** A step with one more field, which has the name of the record's component. */
   static Kind of(
-      CommandKind kind, Property<?> field, Function<ObjectReader, @Nullable Object> reader) {
+      CommandType kind, Property<?> field, Function<ObjectReader, @Nullable Object> reader) {
     return of(kind, List.of(field), step -> Arguments.NONE.with(field.name(), reader.apply(step)));
   }
 
   static Kind of(
-      CommandKind kind, List<Property<?>> others, Function<ObjectReader, Arguments> reader) {
+      CommandType kind, List<Property<?>> others, Function<ObjectReader, Arguments> reader) {
     return new Kind(
         fields(kind, others), (step, context) -> read(kind, reader.apply(step), step, context));
   }
 
-  private static List<Property<?>> fields(CommandKind kind, List<Property<?>> others) {
+  private static List<Property<?>> fields(CommandType kind, List<Property<?>> others) {
     Description description = kind.description();
     List<Property<?>> fields = new ArrayList<>();
     if (description.targets().isNode()) {
@@ -85,7 +86,7 @@ final class DescribedSteps {
   }
 
   private static StepAction read(
-      CommandKind kind, Arguments others, ObjectReader step, Context context) {
+      CommandType kind, Arguments others, ObjectReader step, Context context) {
     Target target = kind.description().targets().isNode() ? readTarget(kind, step, context) : null;
     Arguments numbers = readParameters(kind.description(), step, context);
     long durationMs = context.readDuration(step);
@@ -133,17 +134,18 @@ final class DescribedSteps {
         : step.wholeNumber(field);
   }
 
-  private static TargetParser.Field targetField(CommandKind kind) {
+  private static TargetParser.Field targetField(CommandType kind) {
     return switch (kind) {
-      case STEP_DOWN, FORCE_ELECTION -> StepFields.target(Target.RUNNING).optional();
-      case BRIDGE -> StepFields.target(Target.ONE_RUNNING);
-      case TRANSFER_LEADERSHIP -> StepFields.target(EnumSet.of(ByRole.FOLLOWER));
-      case REPAIR_RECORDS -> StepFields.target(Target.DOWN);
+      case CommandKind.STEP_DOWN, CommandKind.FORCE_ELECTION ->
+          StepFields.target(Target.RUNNING).optional();
+      case CommandKind.BRIDGE -> StepFields.target(Target.ONE_RUNNING);
+      case CommandKind.TRANSFER_LEADERSHIP -> StepFields.target(EnumSet.of(ByRole.FOLLOWER));
+      case CommandKind.REPAIR_RECORDS -> StepFields.target(Target.DOWN);
       default -> StepFields.target(roles(kind.description()));
     };
   }
 
-  private static Target readTarget(CommandKind kind, ObjectReader step, Context context) {
+  private static Target readTarget(CommandType kind, ObjectReader step, Context context) {
     TargetParser.Field field = targetField(kind);
     if (!field.property().isRequired() && !step.has(field.property())) {
       return new Target(List.of(kind == CommandKind.STEP_DOWN ? ByRole.LEADER : ByRole.FOLLOWER));

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.format.Mistakes;
 import io.lifeboat.cluster.format.Property;
@@ -67,8 +68,9 @@ public final class StepKinds {
 
   private static Map<String, Kind> kinds() {
     Map<String, Kind> kinds = new LinkedHashMap<>();
-    for (CommandKind command : CommandKind.values()) {
-      Kind kind = kindOf(command);
+    for (CommandType command : CommandType.all()) {
+      Kind kind =
+          command instanceof CommandKind constant ? kindOf(constant) : DescribedSteps.of(command);
       if (kind != null) {
         kinds.put(command.word(), kind);
       }
@@ -85,7 +87,7 @@ public final class StepKinds {
   /** Null for a command that only the console gives. */
   private static @Nullable Kind kindOf(CommandKind command) {
     return switch (command) {
-      case ACT_ON_MESSAGE, FIND_KEYS, INSPECT_LOG, INSPECT_RECORDS, LOGBOOK -> null;
+      case ACT_ON_MESSAGE, FIND_KEYS, INSPECT_LOG, INSPECT_RECORDS, LOGBOOK, FAULT -> null;
       case START_WITH_FLAGS -> DescribedSteps.of(command, FLAGS, StepKinds::parseFlags);
       case PARTITION -> LinkSteps.PARTITION;
       case MAJORITIES_RING -> LinkSteps.RING;

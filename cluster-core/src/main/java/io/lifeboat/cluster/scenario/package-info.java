@@ -1,6 +1,6 @@
 /**
  * Scenario files and their runner. The format is documented in docs/reference/scenarios.md. Steps
- * are derived from {@code CommandKind}. A new check is a line in {@code Checks}.
+ * are derived from {@code CommandType}. A new check is a line in {@code Checks}.
  */
 @NullMarked
 package io.lifeboat.cluster.scenario;

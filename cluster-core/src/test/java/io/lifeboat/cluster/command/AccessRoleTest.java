@@ -15,7 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AccessRoleTest {
-  /** A new command has the role of its family. This list makes its author confirm that role. */
+  /**
+   * A new command has the role of its family. This list makes its author confirm that role.
+   * FaultsTest has the faults.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -27,18 +30,14 @@ class AccessRoleTest {
                         start-with-flags scrub compare-replicas delete-old-load
                         rebuild repair-records back-up verify-backup restore-backup
                         renew-certificates switch force-switch choose-level activate-policy
-                        set-tolerance note act-on-alarm take-hint diagnose end-drill kill unfreeze attend'
-          INSTRUCTOR | 'hazard freeze isolate rejoin partition bridge majorities-ring disturb-links
-                        hold-messages catch-message act-on-message step-down force-election
-                        split-vote flap-leader load-burst overload slow-client hot-key damage-files
-                        change-state apply-wrongly revert heal-all rearm begin-drill
-                        kill-new-member
-                        begin-malfunction give-cue housekeeping hold wipe-disk slow-disk
-                        starve-host tear-store delete-wal grow-store'
+                        set-tolerance note act-on-alarm take-hint diagnose end-drill unfreeze attend'
+          INSTRUCTOR | 'rejoin revert heal-all rearm begin-drill begin-malfunction give-cue
+                        housekeeping hold'
           """)
   void everyCommandRequiresItsListedRole(AccessRole role, String commands) {
     assertThat(
             records(Command.class)
+                .filter(type -> !NemesisCommand.Inject.class.isAssignableFrom(type))
                 .filter(type -> blank(type).requiredRole() == role)
                 .map(type -> type.getAnnotation(JsonTypeName.class).value()))
         .containsExactlyInAnyOrder(commands.split("\\s+"));

@@ -46,6 +46,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.TroubleSign;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -228,6 +229,20 @@ public final class SampleFacts {
     facts.add(new Fact.MaintenanceObserved(N2, Maintenance.SNAPSHOT));
     facts.add(new Fact.CommandRequested(new CommandId("c95"), new NemesisCommand.DeleteWal(N2)));
     facts.add(new Fact.ElectionTimer(N2, 741, 480));
+    facts.add(
+        new Fact.CommandRequested(
+            new CommandId("c96"),
+            new NemesisCommand.InjectFault("flood", N2, Map.of("rate", 2.5), false, 900)));
+    facts.add(
+        new Fact.FaultChanged(
+            "f2",
+            FaultKind.OTHER,
+            List.of(N2),
+            FaultPhase.RUNNING,
+            900L,
+            null,
+            Phrase.EMPTY,
+            "flood"));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

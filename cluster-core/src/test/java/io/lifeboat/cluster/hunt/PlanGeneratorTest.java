@@ -2,7 +2,8 @@ package io.lifeboat.cluster.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -18,7 +19,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanGeneratorTest {
   private static final List<Plan> RAFT =
@@ -45,13 +46,18 @@ class PlanGeneratorTest {
 
     Set<String> expected = new HashSet<>(StepKinds.names());
     Moves.LEFT_OUT.forEach(kind -> expected.remove(kind.word()));
+    Faults.ALL.stream()
+        .filter(fault -> fault.described().huntWeight() == 0)
+        .forEach(fault -> expected.remove(fault.word()));
     assertThat(words).containsExactlyInAnyOrderElementsOf(expected);
     assertThat(events).containsAll(List.of(EventKind.values()));
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"SLOW_DISK", "WIPE_DISK", "OVERLOAD", "SLOW_CLIENT", "SPLIT_VOTE"})
-  void faultWithoutItsOwnMoveIsDrawnFromItsDescription(CommandKind kind) {
+  @ValueSource(
+      strings = {"sample-fault", "slow-disk", "wipe-disk", "overload", "slow-client", "split-vote"})
+  void faultWithoutItsOwnMoveIsDrawnFromItsDescription(String word) {
+    CommandType kind = CommandType.named(word).orElseThrow();
     for (int seed = 0; seed < 20; seed++) {
       PlanDraft draft = new PlanDraft(new Dice(seed), 3, false, false, 300);
       Moves.defaultMove(kind).draw().accept(draft);

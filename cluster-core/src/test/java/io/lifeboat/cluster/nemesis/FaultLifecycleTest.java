@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.network.ClusterNetwork;
@@ -67,7 +68,7 @@ class FaultLifecycleTest {
     }
   }
 
-  private static final class Undone implements FaultLifecycle.Injection {
+  private static final class Undone implements Injection {
     final CompletableFuture<Void> done = new CompletableFuture<>();
 
     @Override
@@ -88,7 +89,9 @@ class FaultLifecycleTest {
   @Test
   void partiallyAppliedFaultIsRevertedThenFails() {
     Undone injection = new Undone();
-    ActiveFault fault = faults.register(FaultKind.SPLIT_VOTE, List.of(), C1, 0, injection);
+    ActiveFault fault =
+        faults.register(
+            Faults.named("split-vote").orElseThrow().described(), List.of(), C1, 0, injection);
     faults.markRunning(fault);
     faults.rollBack(fault.id(), Phrase.verbatim("the leader did not step down"), C1);
     assertThat(phases())

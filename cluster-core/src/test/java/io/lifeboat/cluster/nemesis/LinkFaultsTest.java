@@ -38,7 +38,7 @@ class LinkFaultsTest {
   private DataDirectory data;
   private ClusterNetwork network;
   private FaultLifecycle faults;
-  private LinkFaults links;
+  private Nemesis nemesis;
 
   @BeforeEach
   void open() throws Exception {
@@ -62,7 +62,9 @@ class LinkFaultsTest {
     context.addNode(N1);
     context.addNode(N2);
     faults = new FaultLifecycle(context);
-    links = new LinkFaults(context, faults);
+    nemesis =
+        new Nemesis(
+            new Nemesis.Parts(context, faults, null, null, null, null, null, null, null), null);
   }
 
   private static Address at(int port) {
@@ -91,12 +93,12 @@ class LinkFaultsTest {
 
   private void thirdIsAdded() {
     network.add(N3, at(13));
-    links.onEndpointAdded(N3, C1);
+    faults.onEndpointAdded(N3, C1);
   }
 
   @Test
   void isolationExtendsToNodesAddedLater() {
-    must(links.isolate(C1, N2, 0));
+    must(nemesis.handle(C1, new NemesisCommand.IsolateNode(N2, 0)));
     thirdIsAdded();
 
     LinkMatrix matrix = network.matrix();
@@ -110,7 +112,7 @@ class LinkFaultsTest {
 
   @Test
   void clientSlowdownExtendsToNodesAddedLater() {
-    must(links.slowClient(C1, new NemesisCommand.SlowClient(50, 0, 0)));
+    must(nemesis.handle(C1, new NemesisCommand.SlowClient(50, 0, 0)));
     thirdIsAdded();
 
     assertThat(network.matrix().disturbances())

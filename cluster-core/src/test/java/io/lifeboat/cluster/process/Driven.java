@@ -26,12 +26,12 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
 /** A started cluster whose facts are watched, and whose commands must succeed. */
-final class Driven implements AutoCloseable {
+public final class Driven implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(2);
-  final EmbeddedCluster cluster;
-  final FactWatch facts;
+  public final EmbeddedCluster cluster;
+  public final FactWatch facts;
 
-  Driven(ClusterConfig config) {
+  public Driven(ClusterConfig config) {
     this(config, true);
   }
 
@@ -50,11 +50,11 @@ final class Driven implements AutoCloseable {
     }
   }
 
-  static ClusterConfig three() {
+  public static ClusterConfig three() {
     return ClusterConfig.defaults(7).withSize(3).withSegmentKb(64);
   }
 
-  static Driven three(Algorithm algorithm, Placement placement) {
+  public static Driven three(Algorithm algorithm, Placement placement) {
     return new Driven(
         three().withAlgorithm(algorithm).withHosting(new Hosting(placement, List.of())));
   }
@@ -63,11 +63,11 @@ final class Driven implements AutoCloseable {
     Awaitility.await(what).atMost(PATIENCE).pollDelay(Duration.ZERO).until(condition);
   }
 
-  Outcome outcome(Command command) {
+  public Outcome outcome(Command command) {
     return cluster.submit(command).outcome().toCompletableFuture().join();
   }
 
-  void ok(Command command) {
+  public void ok(Command command) {
     assertThat(outcome(command))
         .as("%s in %s", command, cluster.report())
         .isInstanceOf(Outcome.Ok.class);
@@ -77,7 +77,7 @@ final class Driven implements AutoCloseable {
     CommandRetries.untilDone(cluster, PATIENCE, command);
   }
 
-  void served() {
+  public void served() {
     eventually(() -> new OperatorCommand.ClientWrite("k", "secret value"));
   }
 
@@ -85,13 +85,13 @@ final class Driven implements AutoCloseable {
     return facts.await(Fact.FaultChanged.class, f -> f.fault() == kind && f.phase() == phase);
   }
 
-  NodeId leader() {
+  public NodeId leader() {
     // The facts of processes are sorted first, so they can arrive after the answer to a write.
     facts.await(Fact.LeaderElected.class, any -> true);
     return facts.all(Fact.LeaderElected.class).getLast().node();
   }
 
-  NodeId follower() {
+  public NodeId follower() {
     return FactWatch.otherThan(leader(), 3);
   }
 

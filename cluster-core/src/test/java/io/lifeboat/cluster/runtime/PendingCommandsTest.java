@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.fault.FaultDescription;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.CommandEffects;
 import java.lang.reflect.RecordComponent;
@@ -21,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class PendingCommandsTest {
@@ -53,7 +56,10 @@ class PendingCommandsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("io.lifeboat.cluster.history.SampleFacts#everyCommand")
+  @MethodSource({
+    "io.lifeboat.cluster.history.SampleFacts#everyCommand",
+    "io.lifeboat.cluster.nemesis.FaultsTest#commands"
+  })
   void everyCommandCompletesEvenIfHandlerNeverResponds(Command command) {
     open.track(C1, command, 5, new CompletableFuture<>());
     pass(Duration.ofMinutes(2));
@@ -64,7 +70,10 @@ class PendingCommandsTest {
 
   /** A new command that names a node fails here until it is listed, or ends with its node. */
   @ParameterizedTest
-  @MethodSource("io.lifeboat.cluster.history.SampleFacts#everyCommand")
+  @MethodSource({
+    "io.lifeboat.cluster.history.SampleFacts#everyCommand",
+    "io.lifeboat.cluster.nemesis.FaultsTest#commands"
+  })
   void pendingCommandsCompleteWhenTheirNodeEnds(Command command)
       throws ReflectiveOperationException {
     open.track(C1, command, 5, new CompletableFuture<>());
@@ -98,24 +107,30 @@ class PendingCommandsTest {
           OperatorCommand.RecoverQuorum _,
           OperatorCommand.RepairRecords _,
           OperatorCommand.InspectRecords _,
-          NemesisCommand.KillNode _,
-          NemesisCommand.FreezeNode _,
           NemesisCommand.UnfreezeNode _,
-          NemesisCommand.IsolateNode _,
           NemesisCommand.RejoinNode _,
-          NemesisCommand.DamageFiles _,
-          NemesisCommand.SlowDisk _,
-          NemesisCommand.StarveHost _,
-          NemesisCommand.TearStore _,
-          NemesisCommand.DeleteWal _,
-          NemesisCommand.WipeDisk _,
-          NemesisCommand.ApplyWrongly _,
           LogbookCommand _ ->
           true;
-      case NemesisCommand.CauseHazard cause ->
-          cause.hazard() == Hazard.LOSE_HOST || cause.hazard() == Hazard.SMALL_QUOTA;
+      case NemesisCommand.Inject _ ->
+          Faults.describe(command).filter(FaultDescription::awaitsNode).isEmpty();
       default -> false;
     };
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "STEP_DOWN, true",
+    "FILL_DISK, true",
+    "KILL, false",
+    "LOSE_HOST, false",
+    "SMALL_QUOTA, false"
+  })
+  void faultOutlivesItsNodeIfItEndsThatNodeItself(CommandKind kind, boolean endsWithNode) {
+    open.track(C1, kind.createUsual(N1, 0), 3, new CompletableFuture<>());
+    open.onNodeTerminated(N1);
+    pass(Duration.ZERO);
+
+    assertThat(result.isDone()).isEqualTo(endsWithNode);
   }
 
   @Test

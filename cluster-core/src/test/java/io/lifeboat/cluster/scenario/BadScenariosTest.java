@@ -3,6 +3,7 @@ package io.lifeboat.cluster.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lifeboat.cluster.format.Alternatives;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +18,10 @@ class BadScenariosTest {
   private static final String GOLDEN = "bad-scenarios.txt";
   private static final String HEAD = "=== ";
   private static final Pattern SECTION = Pattern.compile("^" + HEAD, Pattern.MULTILINE);
+
+  /** Left out of the golden file, so that a new step does not change it. */
+  private static final String ALL_STEPS = Alternatives.anyOf(StepKinds.names()).toString();
+
   private static final String SAYS = "--- says\n";
 
   @Test
@@ -66,7 +71,7 @@ class BadScenariosTest {
       ScenarioParser.parse(file, json);
       return "nothing";
     } catch (BadScenarioException e) {
-      return e.getMessage();
+      return e.getMessage().replace(ALL_STEPS, "(all steps)");
     }
   }
 

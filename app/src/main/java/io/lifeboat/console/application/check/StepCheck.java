@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.check;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -64,7 +64,7 @@ final class StepCheck {
     return command != null
         && isExpectedToWork(step)
         && !level.isSecure()
-        && CommandKind.of(command).description().requires(Description.Precondition.TLS);
+        && CommandType.of(command).description().requires(Description.Precondition.TLS);
   }
 
   private static boolean isExpectedToWork(Step step) {

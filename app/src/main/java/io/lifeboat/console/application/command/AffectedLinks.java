@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.command;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.Link;
@@ -40,7 +40,7 @@ public final class AffectedLinks {
           case NemesisCommand.DisturbLinks c ->
               c.kinds().isEmpty() && LinkPreview.isTotalLoss(c.effect());
           case NemesisCommand.HoldMessages c -> c.kinds().isEmpty();
-          default -> CommandKind.of(command).description().effect() != Description.Effect.NONE;
+          default -> CommandType.of(command).description().effect() != Description.Effect.NONE;
         };
     return cutsAll ? of(command, members) : Set.of();
   }

@@ -6,6 +6,7 @@ import static io.lifeboat.console.application.command.Availability.refused;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
@@ -18,6 +19,7 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.refusal.Refusals;
+import io.lifeboat.cluster.refusal.rules.NodeRules;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -50,8 +52,8 @@ final class CommandCheck {
         result
             .andThen(() -> checkRanges(command))
             .andThen(() -> Availability.of(Refusals.of(command, knownState(command, state))))
-            .andThen(() -> Availability.of(Refusals.ofNodeStatus(command, state.cluster())));
-    for (Precondition precondition : CommandKind.of(command).description().preconditions()) {
+            .andThen(() -> Availability.of(new NodeRules(state.cluster()).requireStatus(command)));
+    for (Precondition precondition : CommandType.of(command).description().preconditions()) {
       result = result.andThen(() -> check(precondition, Arguments.of(command), state));
     }
     return result.andThen(() -> checkOwnRules(command, state));

@@ -4,6 +4,7 @@ import static io.lifeboat.console.application.state.narration.Wording.joinSenten
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -74,8 +75,8 @@ final class CommandPreview {
 
   /** The sentence for a restart fits only one node. */
   private static boolean isSimilar(Command one, Command other) {
-    CommandKind kind = CommandKind.of(one);
-    return kind == CommandKind.of(other)
+    CommandType kind = CommandType.of(one);
+    return kind == CommandType.of(other)
         && kind != CommandKind.RESTART
         && kind.description().targets() == Targets.NODES;
   }

@@ -4,7 +4,7 @@ import static io.lifeboat.console.application.state.narration.Wording.joinSenten
 
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Description.Targets;
@@ -51,7 +51,7 @@ final class PreviewFormatter {
   /** One or two sentences for commands that do the same to different nodes. */
   static Text describe(List<Command> alike, ConsoleState state) {
     Command first = alike.getFirst();
-    Description description = CommandKind.of(first).description();
+    Description description = CommandType.of(first).description();
     List<NodeId> nodes =
         description.targets().isNode()
             ? alike.stream().map(command -> Arguments.of(command).node()).toList()
@@ -71,8 +71,8 @@ final class PreviewFormatter {
 
   /** The preview that needs nothing but the command's own values. */
   private static Text plain(Command command, List<NodeId> nodes, ConsoleState state) {
-    CommandKind kind = CommandKind.of(command);
-    Text text = new Text(CommandKey.PREVIEW.of(kind), CommandText.arguments(command));
+    CommandType kind = CommandType.of(command);
+    Text text = new Text(CommandKey.PREVIEW.of(kind.word()), CommandText.arguments(command));
     if (kind.description().targets() != Targets.NODES) {
       return text;
     }
@@ -131,7 +131,7 @@ final class PreviewFormatter {
     };
   }
 
-  private static Text describeNemesisCommand(
+  static Text describeNemesisCommand(
       NemesisCommand command, List<NodeId> nodes, ConsoleState state) {
     Topology topology = state.topology();
     return switch (command) {
@@ -314,7 +314,7 @@ final class PreviewFormatter {
 
   private static Text describeRevert(InjectedFault fault) {
     return Text.of(
-        CommandMsg.PREVIEW_REVERT_OF, FaultKindNames.noun(fault.kind(), fault.targets()));
+        CommandMsg.PREVIEW_REVERT_OF, FaultKindNames.noun(fault.kindWord(), fault.targets()));
   }
 
   private static Text describeOverload(NemesisCommand.Overload load, ConsoleState state) {

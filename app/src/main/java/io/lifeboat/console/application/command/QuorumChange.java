@@ -2,7 +2,7 @@ package io.lifeboat.console.application.command;
 
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
@@ -110,7 +110,7 @@ record QuorumChange(Effect effect, Topology after) {
 
   private static QuorumChange asDescribed(Command command, Topology topology, ConsoleState state) {
     Arguments arguments = Arguments.of(command);
-    return switch (CommandKind.of(command).description().effect()) {
+    return switch (CommandType.of(command).description().effect()) {
       case NONE -> new QuorumChange(Effect.NONE, topology);
       case STARTS_NODE -> new QuorumChange(Effect.BACK, topology.withRunning(arguments.node()));
       case STOPS_NODE -> new QuorumChange(Effect.LOSS, topology.withoutRunning(arguments.node()));

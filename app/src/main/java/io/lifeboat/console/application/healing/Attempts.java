@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.healing;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartWithFlags;
 import io.lifeboat.cluster.command.Outcome;
@@ -52,7 +52,7 @@ final class Attempts {
       boolean isDone = logged.outcome() instanceof Outcome.Ok;
       boolean isOld = logged.requestedAtMicros() < state.nowMicros() - LASTING_MICROS;
       boolean isOtherChange =
-          LoggedCommand.isMutating(given) && CommandKind.of(given) != CommandKind.of(command);
+          LoggedCommand.isMutating(given) && CommandType.of(given) != CommandType.of(command);
       if (isDone && (isOtherChange || (isOld && given.equals(command)))) {
         break;
       }

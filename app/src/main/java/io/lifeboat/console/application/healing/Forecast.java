@@ -1,12 +1,12 @@
 package io.lifeboat.console.application.healing;
 
 import com.google.common.collect.Sets;
+import io.lifeboat.cluster.fault.FaultDescription.Harm;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
-import io.lifeboat.console.application.healing.Remedy.Cause;
 import io.lifeboat.console.application.state.ConsoleState;
 import java.util.Collection;
 import java.util.HashSet;
@@ -37,7 +37,7 @@ record Forecast(ConsoleState state, List<Remedy> open, List<NodeId> damaged) {
   Topology expected() {
     Topology now = state.topology();
     Set<NodeId> running = new HashSet<>(now.voters());
-    running.removeAll(nodesOf(Cause.STOPS_NODES));
+    running.removeAll(nodesOf(Harm.STOPS_NODES));
     running.removeIf(node -> !now.running().contains(node) && !comesBack(node));
     return new Topology(
         now.voters(),
@@ -48,7 +48,7 @@ record Forecast(ConsoleState state, List<Remedy> open, List<NodeId> damaged) {
   }
 
   private boolean comesBack(NodeId node) {
-    return !nodesOf(Cause.DISTURBS_NODES).contains(node)
+    return !nodesOf(Harm.DISTURBS_NODES).contains(node)
         && !(damaged.contains(node) && DamagedCopies.hasDamagedFiles(node, state));
   }
 
@@ -63,9 +63,9 @@ record Forecast(ConsoleState state, List<Remedy> open, List<NodeId> damaged) {
     return topology;
   }
 
-  private Set<NodeId> nodesOf(Cause cause) {
+  private Set<NodeId> nodesOf(Harm harm) {
     return open.stream()
-        .filter(each -> each.cause() == cause)
+        .filter(each -> each.harm() == harm)
         .flatMap(each -> each.nodes().stream())
         .collect(Collectors.toSet());
   }
@@ -79,7 +79,7 @@ record Forecast(ConsoleState state, List<Remedy> open, List<NodeId> damaged) {
   }
 
   boolean isServiceDisturbed() {
-    return open.stream().anyMatch(each -> each.cause() == Cause.DISTURBS_SERVICE);
+    return open.stream().anyMatch(each -> each.harm() == Harm.DISTURBS_SERVICE);
   }
 
   /** The nodes that certainly get every write. A damaged one may still vote, but is no reserve. */
@@ -123,7 +123,7 @@ record Forecast(ConsoleState state, List<Remedy> open, List<NodeId> damaged) {
     return isServed()
         && others.largestGroup(null).size() >= others.quorum()
         && open.stream()
-            .filter(each -> each.cause() != Cause.OTHER)
+            .filter(each -> each.harm() != Harm.NONE)
             .noneMatch(each -> needsAll || each.affects(node) || holdsUpJoining(each));
   }
 

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.healing;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
@@ -128,7 +128,7 @@ public record PlanStep(
     return switch (fault.kind()) {
       case PARTITION, BRIDGE, MAJORITIES_RING -> Text.of(PlanMsg.END_PARTITION);
       case OVERLOAD -> Text.of(PlanMsg.END_OVERLOAD);
-      default -> Text.of(PlanMsg.REVERT, FaultKindNames.noun(fault.kind(), fault.targets()));
+      default -> Text.of(PlanMsg.REVERT, FaultKindNames.noun(fault.kindWord(), fault.targets()));
     };
   }
 
@@ -146,6 +146,6 @@ public record PlanStep(
           default ->
               CommandText.arguments(command).stream().map(Object::toString).findFirst().orElse("");
         };
-    return List.of(("lifeboat do " + CommandKind.of(command).word() + " " + fields).strip());
+    return List.of(("lifeboat do " + CommandType.of(command).word() + " " + fields).strip());
   }
 }

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
 import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.fault.FaultDescription.Harm;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
@@ -216,8 +217,7 @@ final class Planner {
               .filter(each -> left.stream().noneMatch(each::needs))
               .max(
                   Comparator.comparing(
-                          (Remedy each) ->
-                              hasQuorum && each.cause() == Remedy.Cause.DISTURBS_SERVICE)
+                          (Remedy each) -> hasQuorum && each.harm() == Harm.DISTURBS_SERVICE)
                       .thenComparingInt(each -> forecast.after(List.of(each)).availableCount()))
               .orElseThrow();
       Forecast next = forecast.after(List.of(best));
@@ -274,12 +274,12 @@ final class Planner {
     if (remedy.command() instanceof SwitchCommand) {
       return Text.of(PlanMsg.NO_LONGER_FORCED);
     }
-    return switch (remedy.cause()) {
+    return switch (remedy.harm()) {
       case STOPS_NODES -> Text.of(PlanMsg.RUNS, Wording.of(remedy.nodes()));
       case DISTURBS_LINKS -> Text.of(PlanMsg.LINKS_FREED);
       case DISTURBS_SERVICE -> Text.of(PlanMsg.SERVICE_FREED);
       case DISTURBS_NODES -> Text.of(PlanMsg.NODE_FREED, Wording.of(remedy.nodes()));
-      case OTHER -> Text.of(PlanMsg.FAULT_ENDS);
+      case NONE -> Text.of(PlanMsg.FAULT_ENDS);
     };
   }
 }

@@ -5,13 +5,13 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand.CauseHazard;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
-import io.lifeboat.cluster.command.NemesisCommand.RejoinNode;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
-import io.lifeboat.cluster.command.NemesisCommand.UnfreezeNode;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
+import io.lifeboat.cluster.fault.FaultDescription;
+import io.lifeboat.cluster.fault.FaultDescription.Harm;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.DegradeSwitch;
-import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
@@ -38,26 +38,13 @@ import java.util.stream.Stream;
  * @param links the links that it cuts or disturbs
  * @param evidence how one can tell
  */
-record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, Text evidence) {
+record Remedy(Command command, Harm harm, Set<NodeId> nodes, Set<Link> links, Text evidence) {
 
-  /** What a cause does. Among remedies that bring the same, an earlier constant comes first. */
-  enum Cause {
-    /** Its nodes do not run. */
-    STOPS_NODES,
-    /** Its nodes may run, but nothing can be promised of them. */
-    DISTURBS_NODES,
-    DISTURBS_LINKS,
-    /** Clients may suffer, however well the nodes work. */
-    DISTURBS_SERVICE,
-    /** Clients are served in spite of it. */
-    OTHER
-  }
-
-  /** The remedies for everything but damaged data, in the order of their causes. */
+  /** The remedies for everything but damaged data, in the order of their harm. */
   static List<Remedy> allOf(ConsoleState state) {
     return Deviation.of(state, "").stream()
         .flatMap(deviation -> of(deviation, state))
-        .sorted(Comparator.comparing(Remedy::cause))
+        .sorted(Comparator.comparing(Remedy::harm))
         .toList();
   }
 
@@ -80,16 +67,16 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
         Set<Link> refused = state.cluster().links().refused();
         Text sign = Text.of(PlanMsg.SIGN_CERTIFICATES);
         // An external engine refuses its clients, and not the links between its members.
-        Cause cause = refused.isEmpty() ? Cause.DISTURBS_SERVICE : Cause.DISTURBS_LINKS;
-        yield Stream.of(new Remedy(command, cause, Set.of(), refused, sign));
+        Harm harm = refused.isEmpty() ? Harm.DISTURBS_SERVICE : Harm.DISTURBS_LINKS;
+        yield Stream.of(new Remedy(command, harm, Set.of(), refused, sign));
       }
       case SWITCH, LEVEL -> {
         Text sign =
             command instanceof ForceSwitch c
                 ? Text.of(PlanMsg.SIGN_SWITCH, DegradationFormatter.of(c.name()))
                 : Text.of(PlanMsg.SIGN_LEVEL);
-        Cause cause = refusesUsualRequests(command, state) ? Cause.DISTURBS_SERVICE : Cause.OTHER;
-        yield Stream.of(new Remedy(command, cause, Set.of(), Set.of(), sign));
+        Harm harm = refusesUsualRequests(command, state) ? Harm.DISTURBS_SERVICE : Harm.NONE;
+        yield Stream.of(new Remedy(command, harm, Set.of(), Set.of(), sign));
       }
     };
   }
@@ -107,14 +94,14 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
   }
 
   private static Remedy toRun(Command command, NodeId node, Text evidence) {
-    return new Remedy(command, Cause.STOPS_NODES, Set.of(node), Set.of(), evidence);
+    return new Remedy(command, Harm.STOPS_NODES, Set.of(node), Set.of(), evidence);
   }
 
   private static Stream<Remedy> ofFaults(ConsoleState state) {
     if (state.faults().isEmpty()) {
       Text sign = Text.of(PlanMsg.SIGN_CUT, LinkFormatter.of(state.cutLinks()));
       return Stream.of(
-          new Remedy(new HealAll(""), Cause.DISTURBS_LINKS, Set.of(), state.cutLinks(), sign));
+          new Remedy(new HealAll(""), Harm.DISTURBS_LINKS, Set.of(), state.cutLinks(), sign));
     }
     return state.faults().stream()
         .filter(fault -> !endsWithStartOrRepair(fault, state))
@@ -132,46 +119,19 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
   }
 
   private static Remedy of(InjectedFault fault, ConsoleState state) {
-    Command revert = new RevertFault(fault.id());
-    Set<NodeId> targets = Set.copyOf(fault.targets());
-    Text sign = describe(fault, state);
-    return switch (fault.kind()) {
-      case FREEZE -> {
-        NodeId node = fault.targets().getFirst();
-        yield toRun(new UnfreezeNode(node), node, Text.of(PlanMsg.SIGN_SILENT, node));
-      }
-      case ISOLATE -> {
-        Command rejoin = new RejoinNode(fault.targets().getFirst());
-        yield new Remedy(rejoin, Cause.DISTURBS_LINKS, Set.of(), linksOf(fault, state), sign);
-      }
-      case PARTITION, BRIDGE, MAJORITIES_RING, LINKS, HOLD, MESSAGE ->
-          new Remedy(revert, Cause.DISTURBS_LINKS, Set.of(), linksOf(fault, state), sign);
-      case KILL,
-          FILES,
-          STATE,
-          WRONG_APPLY,
-          WIPED_DISK,
-          SLOW_DISK,
-          MEMORY,
-          DISK,
-          CLOCK,
-          KEY,
-          CONNECTIONS,
-          STARVED_HOST ->
-          new Remedy(revert, Cause.DISTURBS_NODES, targets, Set.of(), sign);
-      case STEP_DOWN,
-          FORCE_ELECTION,
-          SPLIT_VOTE,
-          FLAP_LEADER,
-          LOAD_BURST,
-          OVERLOAD,
-          SLOW_CLIENT,
-          CERTIFICATE,
-          QUOTA,
-          GROWTH ->
-          new Remedy(revert, Cause.DISTURBS_SERVICE, Set.of(), Set.of(), sign);
-      case HOT_KEY, STRANGER -> new Remedy(revert, Cause.OTHER, Set.of(), Set.of(), sign);
-    };
+    Command end =
+        Faults.describeActive(fault.kindWord())
+            .map(FaultDescription::undo)
+            .map(undo -> undo.createUsual(fault.targets().getFirst(), 0))
+            .orElse(new RevertFault(fault.id()));
+    Harm harm = fault.harm();
+    boolean isOnNodes = harm == Harm.STOPS_NODES || harm == Harm.DISTURBS_NODES;
+    return new Remedy(
+        end,
+        harm,
+        isOnNodes ? Set.copyOf(fault.targets()) : Set.of(),
+        harm == Harm.DISTURBS_LINKS ? linksOf(fault, state) : Set.of(),
+        describe(fault, state));
   }
 
   /** Without its command, which leaves the log in a long run, any link of a target may be meant. */
@@ -188,10 +148,12 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
     if (state.commandOf(fault).orElse(null) instanceof PartitionNodes c) {
       return Text.of(PlanMsg.SIGN_PARTITION, Wording.of(c.groupA()), Wording.of(c.groupB()));
     }
-    if (fault.kind() == FaultKind.ISOLATE) {
-      return Text.of(PlanMsg.SIGN_ISOLATED, fault.targets().getFirst());
-    }
-    return Text.of(PlanMsg.SIGN_FAULT, FaultKindNames.noun(fault.kind(), fault.targets()));
+    return switch (fault.kind()) {
+      case ISOLATE -> Text.of(PlanMsg.SIGN_ISOLATED, fault.targets().getFirst());
+      case FREEZE -> Text.of(PlanMsg.SIGN_SILENT, fault.targets().getFirst());
+      default ->
+          Text.of(PlanMsg.SIGN_FAULT, FaultKindNames.noun(fault.kindWord(), fault.targets()));
+    };
   }
 
   /** Whether the cause acts on this node, or on one of its links. */
@@ -210,8 +172,8 @@ record Remedy(Command command, Cause cause, Set<NodeId> nodes, Set<Link> links, 
     if (needsQuorum()) {
       return !other.needsQuorum();
     }
-    return cause == Cause.STOPS_NODES
-        && other.cause == Cause.DISTURBS_NODES
+    return harm == Harm.STOPS_NODES
+        && other.harm == Harm.DISTURBS_NODES
         && !Collections.disjoint(nodes, other.nodes);
   }
 }

@@ -2,7 +2,6 @@ package io.lifeboat.console.application.recording;
 
 import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
-import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.text.BilingualText;
@@ -29,7 +28,7 @@ record RecordingContent(
     boolean shortOfSpace,
     @Nullable Damage damage) {
 
-  record Fault(FaultKind kind, List<NodeId> targets) {}
+  record Fault(String kindWord, List<NodeId> targets) {}
 
   RecordingSummary toSummary(Path file, long bytes, SideNotes notes, boolean fresh) {
     return new RecordingSummary(
@@ -43,7 +42,9 @@ record RecordingContent(
         seed,
         leaderChanges,
         faults,
-        firstFault == null ? null : FaultKindNames.noun(firstFault.kind(), firstFault.targets()),
+        firstFault == null
+            ? null
+            : FaultKindNames.noun(firstFault.kindWord(), firstFault.targets()),
         bookmarks + notes.bookmarkCount(),
         hasNotes,
         drill,

@@ -1,10 +1,11 @@
 package io.lifeboat.console.application.state;
 
+import io.lifeboat.cluster.command.Arguments;
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.KeysByName;
@@ -163,53 +164,15 @@ public enum MalfunctionKind {
    *
    * @param leader the current leader, or null
    */
-  public static Optional<MalfunctionKind> of(
-      io.lifeboat.cluster.command.Command command, @Nullable NodeId leader) {
-    return Optional.ofNullable(
-        switch (command) {
-          case NemesisCommand.KillNode c -> c.node().equals(leader) ? LEADER_KILLED : NODE_KILLED;
-          case OperatorCommand.StopNode _ -> NODE_STOPPED;
-          case NemesisCommand.FreezeNode _ -> NODE_FROZEN;
-          case NemesisCommand.IsolateNode _ -> NODE_ISOLATED;
-          case NemesisCommand.PartitionNodes _ -> PARTITION;
-          case NemesisCommand.BridgeNodes _ -> PARTITION;
-          case NemesisCommand.MajoritiesRing _ -> PARTITION;
-          case NemesisCommand.DisturbLinks c -> of(c.effect());
-          case NemesisCommand.HoldMessages _ -> LINK_CUT;
-          case NemesisCommand.FlapLeader _ -> LEADER_FLAPPING;
-          case NemesisCommand.SplitVote _ -> SPLIT_VOTE;
-          case NemesisCommand.ChangeState _ -> SILENT_CHANGE;
-          case NemesisCommand.ApplyWrongly _ -> SOFTWARE_BUG;
-          case NemesisCommand.DamageFiles _, NemesisCommand.TearStore _ -> FILE_DAMAGE;
-          case NemesisCommand.WipeDisk _, NemesisCommand.DeleteWal _ -> DISK_WIPED;
-          case NemesisCommand.SlowDisk _ -> DISK_SLOW;
-          case NemesisCommand.StarveHost _ -> HOST_STARVED;
-          case NemesisCommand.GrowStore _ -> STORE_GROWTH;
-          case NemesisCommand.Overload c when c.retries() == RetryMode.EAGER && c.factor() <= 1 ->
-              RETRY_STORM;
-          case NemesisCommand.LoadBurst _, NemesisCommand.Overload _ -> OVERLOAD;
-          case NemesisCommand.SlowClient _ -> SLOW_CLIENT;
-          case NemesisCommand.CauseHazard c ->
-              switch (c.hazard()) {
-                case LOSE_HOST, EXHAUST_MEMORY ->
-                    c.node().equals(leader) ? LEADER_KILLED : NODE_KILLED;
-                case FILL_DISK -> DISK_FULL;
-                case SKEW_CLOCK -> WRONG_CLOCK;
-                case EXPIRE_CERTIFICATE -> CERTIFICATE_EXPIRY;
-                case REPLACE_KEY -> KEY_REPLACED;
-                case REFUSE_CONNECTIONS -> CONNECTIONS_REFUSED;
-                case SMALL_QUOTA -> QUOTA_EXCEEDED;
-                case CORRUPT_STORE -> FILE_DAMAGE;
-                case STRANGER -> null;
-              };
-          default -> null;
-        });
-  }
-
-  private static MalfunctionKind of(LinkEffect effect) {
-    if (effect.cut()) {
-      return LINK_CUT;
+  public static Optional<MalfunctionKind> of(Command command, @Nullable NodeId leader) {
+    if (!(command instanceof NemesisCommand.Inject injected)) {
+      return Optional.of(NODE_STOPPED).filter(_ -> command instanceof OperatorCommand.StopNode);
     }
-    return effect.lossPercent() > 0 ? LINK_LOSSY : LINK_SLOW;
+    boolean hitsLeader =
+        leader != null && leader.equals(Arguments.of(command).values().get(Arguments.NODE));
+    return Faults.of(command)
+        .map(fault -> fault.diagnosis(injected))
+        .flatMap(MalfunctionKind::ofWord)
+        .map(kind -> kind == NODE_KILLED && hitsLeader ? LEADER_KILLED : kind);
   }
 }

@@ -372,6 +372,10 @@ class CommandPreviewTest {
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.ApplyWrongly(N2, false)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.WipeDisk(N2, false)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.SlowDisk(N2, 1_000, 0)),
+        of(
+            "n1 leads 3",
+            Facts.healthy(3),
+            new NemesisCommand.InjectFault("flood", N2, Map.of(), false, 0)),
         of("n1 leads 3 on etcd", Facts.healthyEtcd(3), new NemesisCommand.StarveHost(N2, 300, 0)),
         of("n1 leads 3 on etcd", Facts.healthyEtcd(3), new NemesisCommand.TearStore(N2, false)),
         of("n1 leads 3 on etcd", Facts.healthyEtcd(3), new NemesisCommand.DeleteWal(N2)),

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
 import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fault.FaultDescription.Harm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -204,7 +205,7 @@ final class PlanFollower {
     return state().quota().isFull()
         || state().run().deployment().external().isOutOfSpace()
         || Remedy.allOf(state()).stream()
-            .anyMatch(each -> each.needsQuorum() && each.cause() == Remedy.Cause.DISTURBS_SERVICE);
+            .anyMatch(each -> each.needsQuorum() && each.harm() == Harm.DISTURBS_SERVICE);
   }
 
   /** Whether an automatic repair began between the advice and its command. */

@@ -8,9 +8,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
-import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.console.application.state.alarm.AlarmMsg;
 import io.lifeboat.console.application.state.narration.CommandKey;
@@ -104,10 +104,10 @@ class MessageKeysTest {
 
   /** The keys that {@link CommandKey} can ask for. */
   private static Set<String> keysFoundByName() {
-    List<String> commands = names(CommandKind.values());
+    List<String> commands = CommandType.all().stream().map(CommandType::word).toList();
     List<String> types = FaultType.ALL.stream().map(FaultType::name).toList();
     List<String> parameters =
-        Stream.of(CommandKind.values())
+        CommandType.all().stream()
             .flatMap(kind -> kind.description().parameters().stream())
             .map(parameter -> parameter.name().replaceAll("[A-Z]", "_$0"))
             .toList();
@@ -120,7 +120,8 @@ class MessageKeysTest {
                 Stream.concat(commands.stream(), names(FileDamage.values()).stream()).toList();
             case TYPE, ABOUT -> types;
             case FAMILY -> names(Description.Family.values());
-            case FAULT, ACTIVE -> names(FaultKind.values());
+            case FAULT, ACTIVE ->
+                Faults.ALL.stream().map(fault -> fault.described().kindWord()).toList();
             case PARAMETER, UNIT -> parameters;
           };
       names.forEach(

@@ -1,16 +1,15 @@
 package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
-import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.engine.ExternalEngine;
 import io.lifeboat.cluster.engine.ExternalSetup;
+import io.lifeboat.cluster.fault.FaultCapability;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Raft, as implemented by the etcd that is installed on this machine. */
 public final class EtcdEngine implements ExternalEngine {
@@ -45,8 +45,7 @@ public final class EtcdEngine implements ExternalEngine {
               OperatorCommand.InspectLog _,
               OperatorCommand.InspectRecords _,
               OperatorCommand.RepairRecords _,
-              OperatorCommand.ScrubNode _,
-              NemesisCommand.DamageFiles _ ->
+              OperatorCommand.ScrubNode _ ->
               Explanation.ETCD_OWN_FILES;
           case OperatorCommand.BackUp _,
               OperatorCommand.VerifyBackup _,
@@ -54,19 +53,6 @@ public final class EtcdEngine implements ExternalEngine {
               Explanation.ETCD_OWN_BACKUPS;
           case OperatorCommand.RecoverQuorum _ -> Explanation.ETCD_OWN_RECOVERY;
 
-          case NemesisCommand.StepDown _,
-              NemesisCommand.ForceElection _,
-              NemesisCommand.SplitVote _,
-              NemesisCommand.FlapLeader _ ->
-              Explanation.ETCD_NO_ELECTION_CALL;
-          case Command any when CommandKind.of(any).description().requires(Precondition.EMBEDDED) ->
-              Explanation.ETCD_OWN_PROCESS;
-          case NemesisCommand.CauseHazard c ->
-              switch (c.hazard()) {
-                case SKEW_CLOCK, REPLACE_KEY, STRANGER -> Explanation.ETCD_NO_PEER_TLS;
-                case LOSE_HOST -> Explanation.ETCD_ONLY_HERE;
-                default -> null;
-              };
           case SwitchCommand.SetTolerance(ToleranceLevel level) ->
               level.isSecure() ? Explanation.ETCD_TLS_AT_START : null;
           case SwitchCommand.SetSwitch set ->
@@ -78,8 +64,19 @@ public final class EtcdEngine implements ExternalEngine {
                 case PRE_VOTE -> Explanation.ETCD_PRE_VOTE_FLAG;
                 case QUORUM_READS -> null;
               };
-          default -> null;
+          default -> Faults.findMissing(command, EtcdEngine::whyMissing).orElse(null);
         });
+  }
+
+  private static @Nullable Explanation whyMissing(FaultCapability needed) {
+    return switch (needed) {
+      case OWN_CODE -> Explanation.ETCD_OWN_PROCESS;
+      case KNOWN_FILES -> Explanation.ETCD_OWN_FILES;
+      case ELECTION_CONTROL -> Explanation.ETCD_NO_ELECTION_CALL;
+      case PEER_KEYS -> Explanation.ETCD_NO_PEER_TLS;
+      case HOSTS -> Explanation.ETCD_ONLY_HERE;
+      default -> null;
+    };
   }
 
   @Override
@@ -118,14 +115,16 @@ public final class EtcdEngine implements ExternalEngine {
 
   @Override
   public Optional<Explanation> unavailableReason(Command command) {
-    return switch (command) {
-      case NemesisCommand.SlowDisk _ -> Strace.installed().unavailableReason();
-      case NemesisCommand.StarveHost _, NemesisCommand.FreezeNode _ ->
-          Optional.of(Explanation.ETCD_CANNOT_SUSPEND).filter(_ -> File.separatorChar != '/');
-      case NemesisCommand.DeleteWal _ ->
-          Optional.of(Explanation.ETCD_CANNOT_DELETE).filter(_ -> File.separatorChar != '/');
-      default -> Optional.empty();
-    };
+    boolean isPosix = File.separatorChar == '/';
+    return Faults.findMissing(
+        command,
+        needed ->
+            switch (needed) {
+              case DISK_DELAYS -> Strace.installed().unavailableReason().orElse(null);
+              case SUSPENSION -> isPosix ? null : Explanation.ETCD_CANNOT_SUSPEND;
+              case DELETING_OPEN_FILES -> isPosix ? null : Explanation.ETCD_CANNOT_DELETE;
+              default -> null;
+            });
   }
 
   @Override

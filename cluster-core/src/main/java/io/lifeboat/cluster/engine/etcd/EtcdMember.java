@@ -2,6 +2,8 @@ package io.lifeboat.cluster.engine.etcd;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.engine.FaultPoints;
+import io.lifeboat.cluster.engine.NodeEffect;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.ObservedNodeProcess;
 import io.lifeboat.cluster.engine.ProgramLauncher;
@@ -37,7 +39,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /** One etcd process, from its start to its end. A separate thread asks it for its state. */
-final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess {
+final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, ObservedNodeProcess {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdMember.class);
   private static final long ANSWER_MS = 1_000;
   private static final long LIST_EVERY_MS = 400;
@@ -333,6 +335,11 @@ final class EtcdMember implements ReconfigurableNodeProcess, ObservedNodeProcess
     return fault == FaultKind.FREEZE && !process.canSuspend()
         ? Optional.of(Explanation.ETCD_CANNOT_SUSPEND.of())
         : Optional.empty();
+  }
+
+  @Override
+  public CompletableFuture<Long> apply(NodeEffect effect, long amount) {
+    return effect.applyIn(this, amount);
   }
 
   @Override

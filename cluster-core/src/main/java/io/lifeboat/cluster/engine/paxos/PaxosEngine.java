@@ -2,7 +2,6 @@ package io.lifeboat.cluster.engine.paxos;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.engine.EmbeddedEngine;
@@ -11,6 +10,8 @@ import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.session.SessionPool;
+import io.lifeboat.cluster.fault.FaultCapability;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
@@ -45,7 +46,7 @@ public final class PaxosEngine implements EmbeddedEngine {
               case OperatorCommand.InspectRecords _, OperatorCommand.RepairRecords _ ->
                   Explanation.PAXOS_OWN_RECORDS;
               case OperatorCommand.CompactLog _ -> Explanation.PAXOS_NO_COMPACTION;
-              case NemesisCommand.SplitVote _ -> Explanation.PAXOS_NO_TERMS;
+
               case SwitchCommand.SetSwitch set ->
                   switch (set.name()) {
                     case VOTE_GUARD -> Explanation.PAXOS_NO_TERMS;
@@ -61,6 +62,11 @@ public final class PaxosEngine implements EmbeddedEngine {
                   };
               default -> null;
             })
+        .or(
+            () ->
+                Faults.findMissing(
+                    command,
+                    needed -> needed == FaultCapability.TERMS ? Explanation.PAXOS_NO_TERMS : null))
         .or(() -> EmbeddedEngine.super.refusalReason(command));
   }
 

@@ -42,7 +42,7 @@ public record ClientHistory(
         .map(
             fault ->
                 new FaultBand(
-                    FaultKindNames.noun(fault.kind(), fault.targets()),
+                    FaultKindNames.noun(fault.kindWord(), fault.targets()),
                     fault.fromMicros(),
                     fault.toMicros()))
         .toList();

@@ -2,7 +2,7 @@ package io.lifeboat.console.application.state.clients;
 
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -78,8 +78,8 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
   }
 
   private static boolean isSameStep(LoggedCommand earlier, LoggedCommand later) {
-    CommandKind kind = CommandKind.of(later.command());
-    return kind == CommandKind.of(earlier.command())
+    CommandType kind = CommandType.of(later.command());
+    return kind == CommandType.of(earlier.command())
         && kind.description().targets() == Description.Targets.NODES
         && later.requestedAtMicros() - earlier.requestedAtMicros() < STEP_MICROS;
   }

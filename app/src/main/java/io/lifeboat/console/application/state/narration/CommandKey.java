@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * The prefixes of the keys in {@code commands.properties} that are found by name, so that a new
- * command needs texts but no code. For example, {@code do-slow-disk} belongs to {@code SLOW_DISK}.
+ * command needs texts but no code. For example, {@code do-slow-disk} belongs to {@code slow-disk}.
  */
 public enum CommandKey {
   /** A command in a sentence: "kill n2". */
@@ -39,15 +39,19 @@ public enum CommandKey {
   }
 
   public CommandMsg of(Parameter parameter) {
-    return of(parameter.name().replaceAll("[A-Z]", "_$0").toUpperCase(Locale.ROOT));
+    return of(parameter.name().replaceAll("[A-Z]", "_$0"));
   }
 
-  /** The key for a name in the style of an enum constant. */
-  public CommandMsg of(String constant) {
-    return CommandMsg.valueOf(name() + "_" + constant);
+  /** The key for a word such as "slow-disk", or for the name of a constant. */
+  public CommandMsg of(String word) {
+    return CommandMsg.valueOf(constantOf(word));
   }
 
-  Optional<CommandMsg> find(Enum<?> constant) {
-    return Optional.ofNullable(MESSAGES.get(name() + "_" + constant.name()));
+  Optional<CommandMsg> find(String word) {
+    return Optional.ofNullable(MESSAGES.get(constantOf(word)));
+  }
+
+  private String constantOf(String word) {
+    return name() + "_" + word.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 }

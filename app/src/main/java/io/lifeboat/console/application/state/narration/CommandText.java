@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state.narration;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -45,7 +46,7 @@ public record CommandText(Text name, Text request) {
     return state
         .timeline()
         .fault(id)
-        .map(fault -> FaultKindNames.noun(fault.kind(), fault.targets()))
+        .map(fault -> FaultKindNames.noun(fault.kindWord(), fault.targets()))
         .map(fault -> Text.of(CommandMsg.DO_REVERT_NAMED, fault))
         .map(request -> new CommandText(request.capitalised(), request))
         .orElseGet(() -> of(command));
@@ -53,7 +54,7 @@ public record CommandText(Text name, Text request) {
 
   /** Lists only the commands whose texts depend on their values, or need them formatted. */
   public static CommandText of(Command command) {
-    CommandKind kind = CommandKind.of(command);
+    CommandType kind = CommandType.of(command);
     return switch (command) {
       case OperatorCommand.StartWithFlags c ->
           c.flags().isEmpty()
@@ -115,6 +116,7 @@ public record CommandText(Text name, Text request) {
       case NemesisCommand.FlapLeader c -> of(kind, Duration.ofMillis(c.periodMs()));
       case NemesisCommand.SlowClient c -> of(kind, LinkFormatter.of(c.effect()));
       case NemesisCommand.DamageFiles c -> of(kind, c.node(), RecoveryFormatter.of(c.damage()));
+      case NemesisCommand.InjectFault c when kind == CommandKind.FAULT -> of(kind, c.fault());
       case SwitchCommand c -> of(c);
       case LogbookCommand c ->
           new CommandText(LogbookEvents.summarize(c), LogbookEvents.summarize(c));
@@ -141,10 +143,10 @@ public record CommandText(Text name, Text request) {
     return shown;
   }
 
-  private static CommandText of(CommandKind kind, Object... arguments) {
-    CommandMsg request = CommandKey.DO.of(kind);
+  private static CommandText of(CommandType kind, Object... arguments) {
+    CommandMsg request = CommandKey.DO.of(kind.word());
     return CommandKey.ACTION
-        .find(kind)
+        .find(kind.word())
         .map(name -> of(name, request, arguments))
         .orElseGet(() -> same(request, arguments));
   }
@@ -219,7 +221,7 @@ public record CommandText(Text name, Text request) {
   public static Text name(List<? extends Command> alike) {
     Text first = of(alike.getFirst()).name;
     return alike.size() == 1
-            || CommandKind.of(alike.getFirst()).description().targets() != Targets.NODES
+            || CommandType.of(alike.getFirst()).description().targets() != Targets.NODES
         ? first
         : withNodes(first, alike.stream().map(command -> Arguments.of(command).node()).toList());
   }

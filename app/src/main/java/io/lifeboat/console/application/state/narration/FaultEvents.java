@@ -2,7 +2,7 @@ package io.lifeboat.console.application.state.narration;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -195,11 +195,11 @@ final class FaultEvents {
           case PARTITION, BRIDGE, HOLD, MESSAGE -> true;
           default ->
               command instanceof NemesisCommand.Inject
-                  && !CommandKind.of(command).description().parameters().isEmpty();
+                  && !CommandType.of(command).description().parameters().isEmpty();
         };
     return command != null && hasDetails
         ? CommandText.of(command).request()
-        : FaultKindNames.noun(f.fault(), f.targets());
+        : FaultKindNames.noun(f.kindWord(), f.targets());
   }
 
   private static Text describeExpiry(@Nullable Long remainingMs) {

@@ -240,7 +240,14 @@ final class DemoActions {
       feed(
           executor,
           new Fact.FaultChanged(
-              fault.id(), fault.kind(), fault.targets(), fault.phase(), null, null, Phrase.EMPTY));
+              fault.id(),
+              fault.kind(),
+              fault.targets(),
+              fault.phase(),
+              null,
+              null,
+              Phrase.EMPTY,
+              fault.kindWord()));
     }
     NodeId leader = state.service().leader();
     if (leader != null) {

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -300,7 +300,7 @@ public final class Talk {
     }
     question.commands.add(command);
     boolean isDamage =
-        CommandKind.of(command)
+        CommandType.of(command)
             .description()
             .preconditions()
             .contains(Precondition.INTACT_MAJORITY);

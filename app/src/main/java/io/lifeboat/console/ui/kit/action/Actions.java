@@ -5,6 +5,7 @@ import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
@@ -175,7 +176,7 @@ public final class Actions {
     List<ActionItem> all = new ArrayList<>();
     NodeIdAllocator.nextFreeId(latest.get())
         .ifPresent(node -> all.add(item("add", new AddNode(node))));
-    for (CommandKind kind : CommandKind.values()) {
+    for (CommandType kind : CommandType.all()) {
       Description description = kind.description();
       if (description.family() != null && description.targets() == Targets.CLUSTER) {
         all.add(item(kind.word(), kind.createUsual(durationMs)));
@@ -302,7 +303,7 @@ public final class Actions {
     } else if (command instanceof OperatorCommand.RestoreBackup restore) {
       onDataLoss.accept(item("restore", pinned(restore)));
     } else {
-      onDataLoss.accept(item(CommandKind.of(command).word(), command));
+      onDataLoss.accept(item(CommandType.of(command).word(), command));
     }
   }
 
@@ -364,7 +365,7 @@ public final class Actions {
   }
 
   /** A fault on one node. It stays until it is healed, because some take a while to act. */
-  public ActionItem fault(CommandKind kind, NodeId node) {
+  public ActionItem fault(CommandType kind, NodeId node) {
     return item(kind.word(), kind.createUsual(node, 0));
   }
 }

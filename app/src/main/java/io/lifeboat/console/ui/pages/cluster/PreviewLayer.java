@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.pages.cluster;
 
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
@@ -58,7 +58,7 @@ final class PreviewLayer extends Group {
   }
 
   private static boolean isOnProcess(Command command) {
-    Description description = CommandKind.of(command).description();
+    Description description = CommandType.of(command).description();
     return description.family() == Description.Family.PROCESSES && description.targets().isNode();
   }
 

@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.pages.cluster;
 
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description.Family;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
@@ -89,7 +89,7 @@ final class RingMenus {
   /** Compaction has no family, because the form does not offer it. */
   private static Family familyOf(ActionItem item) {
     return Objects.requireNonNullElse(
-        CommandKind.of(item.command()).description().family(), Family.DATA);
+        CommandType.of(item.command()).description().family(), Family.DATA);
   }
 
   private Menu familyMenu(String id, MessageKey name, List<ActionItem> items) {

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.pages.data;
 
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
@@ -89,7 +89,7 @@ final class RepairHistory extends VBox {
   }
 
   private static boolean isDamageTo(Command command, NodeId node) {
-    return CommandKind.of(command).description().family() == Description.Family.DATA
+    return CommandType.of(command).description().family() == Description.Family.DATA
         && Arguments.of(command).node().equals(node);
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.shell.palette;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
@@ -154,8 +155,8 @@ public final class PaletteEntries {
     items.add(actions.repair(node));
     items.addAll(actions.recovery(node));
     items.addAll(actions.dataFaults(node));
-    List<CommandKind> listed = items.stream().map(item -> CommandKind.of(item.command())).toList();
-    for (CommandKind kind : CommandKind.values()) {
+    List<CommandType> listed = items.stream().map(item -> CommandType.of(item.command())).toList();
+    for (CommandType kind : CommandType.all()) {
       Description description = kind.description();
       // A bridge is a shape of the whole network, so the form offers it.
       if (description.isFault()
@@ -195,7 +196,7 @@ public final class PaletteEntries {
       case OperatorCommand.RebuildNode _ -> Glossary.inAllLanguages(SubjectMsg.COMMAND_REBUILD);
       case NemesisCommand.RevertFault _, HealAll _ ->
           Glossary.inAllLanguages(SubjectMsg.COMMAND_REVERT);
-      case NemesisCommand.CauseHazard _ when CommandKind.of(command) == CommandKind.FILL_DISK ->
+      case NemesisCommand.CauseHazard _ when CommandType.of(command) == CommandKind.FILL_DISK ->
           Glossary.inAllLanguages(SubjectMsg.COMMAND_FILL_DISK);
       default -> List.of();
     };

@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.side.faults;
 
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.Link;
@@ -83,7 +83,7 @@ public record FaultForm(
         false);
   }
 
-  public static FaultForm of(CommandKind kind) {
+  public static FaultForm of(CommandType kind) {
     return of(FaultType.of(kind));
   }
 

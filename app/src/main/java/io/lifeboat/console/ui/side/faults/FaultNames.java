@@ -43,7 +43,7 @@ public final class FaultNames {
     return state
         .commandOf(fault)
         .flatMap(FaultNames::of)
-        .orElseGet(() -> FaultKindNames.label(fault.kind(), fault.targets()));
+        .orElseGet(() -> FaultKindNames.label(fault.kindWord(), fault.targets()));
   }
 
   /** A name for a chip. The targets of a fault on links are all their ends, which say little. */
@@ -54,7 +54,7 @@ public final class FaultNames {
       case HoldMessages c ->
           Text.of(FactsMsg.EFFECT_ON, LinkNames.of(c.links()), Text.of(NemesisMsg.LEDGER_HELD));
       case Overload c when c.factor() <= 1 -> Text.of(NemesisMsg.LEDGER_OVERLOAD, c.factor());
-      case null, default -> FaultKindNames.noun(fault.kind(), fault.targets());
+      case null, default -> FaultKindNames.noun(fault.kindWord(), fault.targets());
     };
   }
 

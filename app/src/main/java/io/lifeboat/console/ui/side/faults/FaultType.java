@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.side.faults;
 
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description.Family;
 import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Description.Targets;
@@ -13,6 +14,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.application.text.MessageKey;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
  * @param fixed the arguments that the user does not choose
  */
 public record FaultType(
-    String name, CommandKind kind, List<Parameter> parameters, Arguments fixed) {
+    String name, CommandType kind, List<Parameter> parameters, Arguments fixed) {
   static final FaultType CUT =
       new FaultType(
           "CUT",
@@ -36,14 +38,14 @@ public record FaultType(
 
   /** In display order. */
   public static final List<FaultType> ALL =
-      Stream.of(CommandKind.values())
+      CommandType.all().stream()
           .filter(kind -> kind.description().family() != null)
           .flatMap(FaultType::entriesOf)
           .toList();
 
-  private static Stream<FaultType> entriesOf(CommandKind kind) {
+  private static Stream<FaultType> entriesOf(CommandType kind) {
     return switch (kind) {
-      case DISTURB_LINKS ->
+      case CommandKind.DISTURB_LINKS ->
           Stream.of(
               CUT,
               DELAY,
@@ -52,17 +54,21 @@ public record FaultType(
               linkFault("REORDER", link("reorderPercent", 20), link("reorderMs", 100)),
               linkFault("SLOW", link("bytesPerSecond", 16_000)),
               of(kind));
-      case DAMAGE_FILES -> Stream.of(FileDamage.values()).map(FaultType::of);
+      case CommandKind.DAMAGE_FILES -> Stream.of(FileDamage.values()).map(FaultType::of);
       default -> Stream.of(of(kind));
     };
   }
 
-  public static FaultType of(CommandKind kind) {
+  public static FaultType of(CommandType kind) {
     Arguments fixed =
         kind == CommandKind.CHANGE_STATE
             ? Arguments.of(NemesisCommand.ChangeState.ofPrice(NodeId.of(1), false))
             : Arguments.NONE;
-    return new FaultType(kind.name(), kind, kind.description().parameters(), fixed);
+    return new FaultType(
+        kind.word().toUpperCase(Locale.ROOT).replace('-', '_'),
+        kind,
+        kind.description().parameters(),
+        fixed);
   }
 
   static FaultType of(FileDamage damage) {

@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Parameter;
+import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fault.FaultDescription;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -16,9 +22,12 @@ import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.scenario.StepOrder;
 import io.lifeboat.cluster.scenario.Target;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.NumberInput;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.Reserve;
 import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
@@ -31,9 +40,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The form, the scenario parser and the cluster agree on every command, and each has its texts. */
@@ -101,8 +110,8 @@ class DescribedCommandsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void everyParameterHasItsError(CommandKind kind) {
+  @MethodSource("io.lifeboat.cluster.command.CommandType#all")
+  void everyParameterHasItsError(CommandType kind) {
     assertComplete(
         kind.description().parameters().stream()
             .map(each -> new NumberInput(each).rangeError())
@@ -110,10 +119,44 @@ class DescribedCommandsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void everyKindOfFaultHasItsNames(FaultKind kind) {
+  @MethodSource("faults")
+  void everyFaultHasItsNamesAndAKnownDiagnosis(FaultDescription fault) {
+    assertThat(FaultKindNames.noun(fault.kindWord(), List.of(N2)).key())
+        .isEqualTo(CommandKey.FAULT.of(fault.kindWord()));
     assertComplete(
-        List.of(FaultKindNames.noun(kind, List.of(N2)), FaultKindNames.label(kind, List.of(N2))));
+        List.of(
+            FaultKindNames.noun(fault.kindWord(), List.of(N2)),
+            FaultKindNames.label(fault.kindWord(), List.of(N2))));
+    if (fault.diagnosis() != null) {
+      assertThat(MalfunctionKind.ofWord(fault.diagnosis())).as(fault.diagnosis()).isPresent();
+    }
+  }
+
+  static Stream<Named<FaultDescription>> faults() {
+    return Faults.ALL.stream().map(fault -> Named.of(fault.word(), fault.described()));
+  }
+
+  @Test
+  void faultOfAnotherVersionIsShownByItsWord() {
+    Command command = new NemesisCommand.InjectFault("flood", N2, Map.of(), false, 0);
+    Fact running =
+        new Fact.FaultChanged(
+            "f1",
+            FaultKind.OTHER,
+            List.of(N2),
+            FaultPhase.RUNNING,
+            null,
+            null,
+            Phrase.EMPTY,
+            "flood");
+    ConsoleState state = Facts.healthy(3).add(running).state();
+    Messages english = Messages.strict(Language.ENGLISH);
+
+    assertThat(english.format(CommandText.of(command).request()))
+        .isEqualTo("inject the fault “flood”");
+    assertThat(english.format(FaultNames.of(state.faults().getFirst(), state)))
+        .isEqualTo("fault “flood” on n2");
+    assertThat(Reserve.marginOf(state)).isZero();
   }
 
   private static void assertComplete(List<Text> texts) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -51,7 +52,7 @@ public final class CommandNames {
 
   /** The affected nodes; empty for the whole cluster. */
   public static List<NodeId> targets(Command command) {
-    CommandKind kind = CommandKind.of(command);
+    CommandType kind = CommandType.of(command);
     Targets targets = kind.description().targets();
     boolean affectsAll = kind == CommandKind.RECOVER_QUORUM || kind == CommandKind.BRIDGE;
     return !affectsAll && (targets.isNode() || targets == Targets.NEW_NODE)

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -128,7 +129,7 @@ public final class RecordingToDrillConverter {
   }
 
   private static Map<String, Object> createDescribedStep(Command command, @Nullable NodeId leader) {
-    CommandKind kind = CommandKind.of(command);
+    CommandType kind = CommandType.of(command);
     Arguments arguments = Arguments.of(command);
     Map<String, Object> step = createStep(kind);
     if (kind.description().targets().isNode()) {
@@ -156,7 +157,7 @@ public final class RecordingToDrillConverter {
     return withDuration(step, addsLoad && durationMs == 0 ? LOAD_MS : durationMs);
   }
 
-  private static Map<String, Object> createStep(CommandKind kind) {
+  private static Map<String, Object> createStep(CommandType kind) {
     Map<String, Object> step = new LinkedHashMap<>();
     step.put("atMs", 0L);
     step.put("do", kind.word());

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
@@ -140,7 +140,7 @@ final class ActionRater {
   }
 
   private static Topology without(NodeId node, Command command, Topology topology) {
-    return switch (CommandKind.of(command).description().effect()) {
+    return switch (CommandType.of(command).description().effect()) {
       case STOPS_NODE, PAUSES_NODE, ISOLATES_NODE -> topology.withoutRunning(node);
       case NONE, STARTS_NODE, CUTS_LINKS ->
           command instanceof OperatorCommand.RemoveNode ? topology.withoutMember(node) : topology;

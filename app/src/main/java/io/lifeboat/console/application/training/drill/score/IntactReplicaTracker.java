@@ -1,11 +1,12 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.fault.FaultDescription;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.RepairKind;
@@ -117,17 +118,10 @@ public record IntactReplicaTracker(
 
   private IntactReplicaTracker asked(CommandId id, Command command) {
     Damage damage =
-        switch (command) {
-          case NemesisCommand.DamageFiles c -> new Damage(c.node(), Defect.FILES);
-          case NemesisCommand.DeleteWal c -> new Damage(c.node(), Defect.FILES);
-          case NemesisCommand.TearStore c -> new Damage(c.node(), Defect.STORE);
-          case NemesisCommand.WipeDisk c -> new Damage(c.node(), Defect.STORE);
-          case NemesisCommand.CauseHazard c when c.hazard() == Hazard.CORRUPT_STORE ->
-              new Damage(c.node(), Defect.STORE);
-          case NemesisCommand.ChangeState c -> new Damage(c.node(), Defect.MEMORY);
-          case NemesisCommand.ApplyWrongly c -> new Damage(c.node(), Defect.MEMORY);
-          default -> null;
-        };
+        Faults.describe(command)
+            .map(FaultDescription::defect)
+            .map(part -> new Damage(Arguments.of(command).node(), Defect.valueOf(part.name())))
+            .orElse(null);
     if (damage == null) {
       return this;
     }

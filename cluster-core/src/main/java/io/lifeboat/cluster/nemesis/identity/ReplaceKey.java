@@ -1,0 +1,34 @@
+package io.lifeboat.cluster.nemesis.identity;
+
+import io.lifeboat.cluster.command.Description.Effect;
+import io.lifeboat.cluster.command.Description.Precondition;
+import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.fault.FaultCapability;
+import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.nemesis.FaultContext;
+import java.util.concurrent.CompletableFuture;
+
+/** Gives a node a key that is not in the address book. */
+public final class ReplaceKey extends IdentityFault {
+
+  public ReplaceKey() {
+    super(
+        describe(Hazard.REPLACE_KEY)
+            .when(Precondition.TLS, Precondition.RUNNING)
+            .effect(Effect.ISOLATES_NODE)
+            .needs(FaultCapability.PEER_KEYS)
+            .diagnosedAs("key-replaced"));
+  }
+
+  @Override
+  public CompletableFuture<Outcome> inject(
+      FaultContext context, NemesisCommand.CauseHazard command) {
+    return change(
+        context,
+        book -> book.replaceKey(command.node()),
+        book -> book.restore(command.node()),
+        Explanation.KEY_REPLACED.of(command.node()));
+  }
+}

@@ -1,0 +1,5 @@
+/** Faults of what clients send. */
+@NullMarked
+package io.lifeboat.cluster.nemesis.load;
+
+import org.jspecify.annotations.NullMarked;
