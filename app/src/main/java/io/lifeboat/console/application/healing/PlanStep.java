@@ -36,9 +36,15 @@ import org.jspecify.annotations.Nullable;
  * @param benefit what it will bring
  * @param evidence what calls for it
  * @param terminalLines the commands for a shell that do the same
+ * @param losesData whether it gives up data, or may; <em>Heal all</em> stops before such a step
  */
 public record PlanStep(
-    Text name, @Nullable Command command, Text benefit, Text evidence, List<String> terminalLines) {
+    Text name,
+    @Nullable Command command,
+    Text benefit,
+    Text evidence,
+    List<String> terminalLines,
+    boolean losesData) {
 
   public PlanStep {
     terminalLines = List.copyOf(terminalLines);
@@ -46,22 +52,32 @@ public record PlanStep(
 
   static PlanStep of(Command command, Text benefit, Text evidence, ConsoleState state) {
     return new PlanStep(
-        nameOf(command, state), command, benefit, evidence, terminalLinesOf(command, state));
+        nameOf(command, state),
+        command,
+        benefit,
+        evidence,
+        terminalLinesOf(command, state),
+        DataLoss.replacesData(command));
   }
 
   static PlanStep waitFor(Text name, Text evidence) {
-    return new PlanStep(name, null, Text.of(PlanMsg.BY_ITSELF), evidence, List.of());
+    return new PlanStep(name, null, Text.of(PlanMsg.BY_ITSELF), evidence, List.of(), false);
   }
 
   /** Words in place of a step. */
   static PlanStep note(PlanMsg name, PlanMsg explanation, Text evidence) {
-    return new PlanStep(Text.of(name), null, Text.of(explanation), evidence, List.of());
+    return new PlanStep(Text.of(name), null, Text.of(explanation), evidence, List.of(), false);
   }
 
   static PlanStep of(TerminalStep step, ConsoleState state) {
     List<String> lines = EngineAdapters.of(state).forInstalledVersion(step.lines(), state);
     return new PlanStep(
-        step.name(), null, step.benefit(), step.evidence(), TerminalSetUp.withVariables(lines));
+        step.name(),
+        null,
+        step.benefit(),
+        step.evidence(),
+        TerminalSetUp.withVariables(lines),
+        false);
   }
 
   /** For an alarm that no command of the console ends: the engine's step, or general guidance. */
@@ -76,27 +92,25 @@ public record PlanStep(
         state);
   }
 
+  /** Marks a step that gives up data, but has no command from which that could be told. */
+  PlanStep withDataLoss() {
+    return new PlanStep(name, command, benefit, evidence, terminalLines, true);
+  }
+
   PlanStep afterFailure(Text failure) {
     return new PlanStep(
-        name, command, Wording.joinSentences(failure, benefit), evidence, terminalLines);
+        name, command, Wording.joinSentences(failure, benefit), evidence, terminalLines, losesData);
   }
 
   /** Says why the step is no longer offered. */
   PlanStep blockedBy(Text obstacle) {
     Text advice = Wording.joinSentences(obstacle, Text.of(PlanMsg.REMOVE_CAUSE));
-    return new PlanStep(Text.of(PlanMsg.BLOCKED, name), null, advice, evidence, List.of());
+    return new PlanStep(Text.of(PlanMsg.BLOCKED, name), null, advice, evidence, List.of(), false);
   }
 
   /** The lines for a terminal, which then also finds Lifeboat if it is not on the PATH. */
   public String script() {
     return terminalLines.isEmpty() ? "" : TerminalSetUp.onPath(String.join("\n", terminalLines));
-  }
-
-  /** Whether it gives up data, or may. A new cluster has only what is in a backup. */
-  public boolean losesData() {
-    return command == null
-        ? name.key() == PlanMsg.NEW_CLUSTER || name.key() == PlanMsg.RECOVER_BY_HAND
-        : DataLoss.replacesData(command);
   }
 
   /** The name, or a shorter one for a button. */

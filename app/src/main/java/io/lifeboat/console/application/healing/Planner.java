@@ -110,10 +110,13 @@ final class Planner {
     }
     Text evidence =
         Text.of(PlanMsg.SIGN_MAJORITY_DAMAGED, forecast.damaged().stream().sorted().toList());
+    // A new cluster has only what is in a backup.
+    PlanStep newCluster =
+        PlanStep.note(PlanMsg.NEW_CLUSTER, PlanMsg.NO_WAY_BACK, evidence).withDataLoss();
     steps.add(
         DamagedCopies.findSurvivor(state)
             .flatMap(survivor -> recoverFrom(survivor, evidence))
-            .orElseGet(() -> PlanStep.note(PlanMsg.NEW_CLUSTER, PlanMsg.NO_WAY_BACK, evidence)));
+            .orElse(newCluster));
   }
 
   /** Empty if the engine cannot go on with one node. */
@@ -131,7 +134,7 @@ final class Planner {
             lines ->
                 new TerminalStep(
                     Text.of(PlanMsg.RECOVER_BY_HAND, survivor), benefit, evidence, lines))
-        .map(step -> PlanStep.of(step, state));
+        .map(step -> PlanStep.of(step, state).withDataLoss());
   }
 
   // Data
