@@ -22,6 +22,14 @@ class RecordedValueTest {
   }
 
   @Test
+  void onlyValueThatIsShorterThanAnyShortenedOneIsCertainlyWhole() {
+    String cutBeforeSurrogatePair = RecordedValue.of("x".repeat(199) + "🛟" + LONG);
+
+    assertThat(RecordedValue.mayBeShortened(cutBeforeSurrogatePair)).isTrue();
+    assertThat(RecordedValue.mayBeShortened("x".repeat(200))).isFalse();
+  }
+
+  @Test
   void staleAnswerKeepsIndexAndReplica() {
     Outcome read = new Outcome.Ok(new ReadAnswer(LONG, 7, NodeId.of(2)).toPhrase());
 

@@ -13,8 +13,14 @@ import org.jspecify.annotations.Nullable;
  * otherwise repeat its value three times. A {@code Submission} has the whole value.
  */
 public final class RecordedValue {
+  /** A value up to this length is recorded whole. */
   private static final int LONGEST = 1_024;
-  private static final int PREFIX = 200;
+
+  /**
+   * What is kept of a longer one, before its hash. It is part of the format of released recordings:
+   * with another number, their values would no longer {@linkplain #matches match}.
+   */
+  private static final int KEPT_CHARS = 200;
 
   /** Longer than any valid key. */
   private static final int LONGEST_KEY = 2 * KeyLimits.MAX_KEY_CHARS;
@@ -49,9 +55,13 @@ public final class RecordedValue {
     return other != null && of(value).equals(of(other));
   }
 
-  /** Whether this may be only the start of the value. */
+  /**
+   * Whether this may be only the start of the value. Facts do not say whether a value was
+   * shortened, and a whole one can look the same. But a shortened one is the kept characters and a
+   * hash, so a value of at most {@value #KEPT_CHARS} characters is certainly whole.
+   */
   public static boolean mayBeShortened(String value) {
-    return value.length() > PREFIX;
+    return value.length() > KEPT_CHARS;
   }
 
   private static String key(String key) {
@@ -59,6 +69,6 @@ public final class RecordedValue {
   }
 
   private static String shorten(String text, int longest) {
-    return text.length() <= longest ? text : HashedPrefix.of(text, PREFIX);
+    return text.length() <= longest ? text : HashedPrefix.of(text, KEPT_CHARS);
   }
 }
