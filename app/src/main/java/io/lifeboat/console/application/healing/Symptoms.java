@@ -96,8 +96,7 @@ final class Symptoms {
   }
 
   static Stream<AlarmLine> activeAlarms(ConsoleState state) {
-    return Stream.concat(state.alarms().active().stream(), state.alarms().shelved().stream())
-        .filter(alarm -> alarm.raises() > 0 && alarm.clearedMicros() == null);
+    return state.alarms().standing();
   }
 
   /** The way back, which replaces a choice of the user and so is only offered; null for none. */

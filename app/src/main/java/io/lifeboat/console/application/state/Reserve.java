@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +37,9 @@ public record Reserve(Set<NodeId> slowNodes, Set<Link> slowLinks) {
 
   public static Reserve of(ConsoleState state) {
     Set<NodeId> nodes = new HashSet<>();
-    Stream.concat(state.alarms().active().stream(), state.alarms().shelved().stream())
-        .filter(alarm -> alarm.raises() > 0 && alarm.clearedMicros() == null)
+    state
+        .alarms()
+        .standing()
         .filter(alarm -> SIGNS_OF_SLOW_NODE.contains(alarm.key().kind()))
         .forEach(alarm -> nodes.addAll(alarm.key().subject().nodes()));
     // An idle node writes nothing, so only the fault shows that it cannot keep up.

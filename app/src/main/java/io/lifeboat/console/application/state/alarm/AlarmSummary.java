@@ -76,13 +76,22 @@ public record AlarmSummary(
   private List<AlarmAction> with(
       AlarmAction action, AlarmKey key, Function<AlarmLine, @Nullable AlarmAction> same) {
     List<AlarmAction> actions = new ArrayList<>(List.of(action));
-    Stream.concat(active.stream(), shelved.stream())
+    activeAndShelved()
         .filter(line -> line.key().equals(key))
         .flatMap(line -> line.consequences().stream())
         .map(same)
         .filter(Objects::nonNull)
         .forEach(actions::add);
     return List.copyOf(actions);
+  }
+
+  public Stream<AlarmLine> activeAndShelved() {
+    return Stream.concat(active.stream(), shelved.stream());
+  }
+
+  /** The alarms that were raised and have not cleared, even if they are shelved. */
+  public Stream<AlarmLine> standing() {
+    return activeAndShelved().filter(line -> line.raises() > 0 && line.clearedMicros() == null);
   }
 
   /** How many alarms are about the present. */
@@ -102,11 +111,8 @@ public record AlarmSummary(
 
   /** The alarm with this stable name, such as "replica-lagging/n3", if it was ever raised. */
   public Optional<AlarmKey> find(String id) {
-    return Stream.of(
-            active.stream().map(AlarmLine::key),
-            shelved.stream().map(AlarmLine::key),
-            history.stream().map(AlarmTransition::alarm))
-        .flatMap(keys -> keys)
+    return Stream.concat(
+            activeAndShelved().map(AlarmLine::key), history.stream().map(AlarmTransition::alarm))
         .filter(key -> key.id().equals(id))
         .findFirst();
   }

@@ -5,14 +5,12 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
-import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Says what is still wrong, however long ago it started. */
 final class ProblemHeadline {
@@ -42,9 +40,10 @@ final class ProblemHeadline {
 
   /** The most urgent cause of alarms. It is still wrong after it is acknowledged or shelved. */
   static Optional<Headline> ofAlarm(ConsoleState state, AlarmPriority least) {
-    AlarmSummary alarms = state.visibleAlarms();
-    return Stream.concat(alarms.active().stream(), alarms.shelved().stream())
-        .filter(line -> line.raises() > 0 && line.clearedMicros() == null && !line.clearing())
+    return state
+        .visibleAlarms()
+        .standing()
+        .filter(line -> !line.clearing())
         .filter(
             line -> !line.key().kind().isAboutClients() && line.priority().compareTo(least) >= 0)
         .max(Comparator.comparing(AlarmLine::priority))

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -87,10 +86,7 @@ final class AlarmDetail extends VBox {
   void show(AlarmKey key, AlarmSummary alarms) {
     alarm = key;
     AlarmLine line =
-        Stream.concat(alarms.active().stream(), alarms.shelved().stream())
-            .filter(each -> each.key().equals(key))
-            .findFirst()
-            .orElse(null);
+        alarms.activeAndShelved().filter(each -> each.key().equals(key)).findFirst().orElse(null);
     AlarmState now = line == null ? AlarmState.NORMAL : line.state();
     mark.show(line == null ? key.kind().priority() : line.priority(), now, i18n);
     title.setText(i18n.text(line == null ? key.title() : line.title()));
