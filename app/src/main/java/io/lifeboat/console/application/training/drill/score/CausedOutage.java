@@ -111,7 +111,7 @@ record CausedOutage(
                 costsQuorum(action, progress, transition)
                     || (action.worth() == Rating.MITIGATION
                         && turnsClientsAway(action, progress, transition))
-                    || (action.worth() == Rating.UNNECESSARY
+                    || (action.isUnnecessary()
                         && (costsLeader(action, progress, transition)
                             || turnsClientsAway(action, progress, transition))))
         .findFirst()
@@ -184,14 +184,14 @@ record CausedOutage(
   }
 
   private static boolean isOneTooFew(NodeId removed, TraineeAction removal, Topology topology) {
-    return removal.worth() == Rating.UNNECESSARY
+    return removal.isUnnecessary()
         && !topology.voters().contains(removed)
         && topology.withMember(removed).hasQuorum();
   }
 
   private static boolean isMissed(
       NodeId node, TraineeAction stop, Topology topology, DrillProgress progress) {
-    return stop.worth() == Rating.UNNECESSARY
+    return stop.isUnnecessary()
         && topology.withRunning(node).hasQuorum()
         && progress.response().actions().stream()
             .noneMatch(

@@ -93,8 +93,11 @@ public record Checklist(List<Item> items) {
       return new Finding(State.NOT_CHECKED, Text.of(detail, arguments));
     }
 
-    Finding askedIf(boolean isAsked) {
-      return isAsked ? this : new Finding(State.NOT_ASKED, Text.of(ChecklistMsg.NOT_ASKED, detail));
+    /** A finding that the drill does not require is still shown, but does not prevent a pass. */
+    Finding requiredIf(boolean isRequired) {
+      return isRequired
+          ? this
+          : new Finding(State.NOT_ASKED, Text.of(ChecklistMsg.NOT_ASKED, detail));
     }
 
     Item as(Kind kind, Text title) {
@@ -175,9 +178,9 @@ public record Checklist(List<Item> items) {
   static boolean isRecovered(DrillProgress progress) {
     ConsoleState actual = progress.left().state();
     return Stream.of(
-            ServiceCheck.ofPresent(progress, actual),
+            ServiceCheck.ofCurrentState(progress, actual),
             DataCheck.of(progress),
-            MarginCheck.ofPresent(progress, actual))
+            MarginCheck.ofCurrentState(progress, actual))
         .allMatch(finding -> finding.state.allowsPass());
   }
 

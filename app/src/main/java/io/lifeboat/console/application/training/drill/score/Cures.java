@@ -1,7 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
-import io.lifeboat.console.application.training.drill.score.TraineeAction.Rating;
 import java.util.List;
 
 /** Recognises the action that ended an outage, which is never unnecessary. */
@@ -23,11 +22,7 @@ final class Cures {
       return progress.response().actions();
     }
     return progress.response().actions().stream()
-        .map(
-            each ->
-                each.worth() == Rating.UNNECESSARY && isCure(each, progress)
-                    ? each.asNeeded()
-                    : each)
+        .map(each -> each.isUnnecessary() && isCure(each, progress) ? each.asNeeded() : each)
         .toList();
   }
 

@@ -115,19 +115,19 @@ final class DataCheck {
       return Optional.of(Finding.open(ChecklistMsg.WRONG_VALUES, ownDamage));
     }
     if (!damaged.isEmpty()) {
-      return Optional.of(Finding.open(ChecklistMsg.DAMAGED, damaged).askedIf(isAsked));
+      return Optional.of(Finding.open(ChecklistMsg.DAMAGED, damaged).requiredIf(isAsked));
     }
     if (progress.data().store().hasDifferentHashes()) {
       return Optional.of(
           Finding.open(ChecklistMsg.HASHES_DIFFER)
-              .askedIf(!ChangeCheck.isRightlyPostponed(progress)));
+              .requiredIf(!ChangeCheck.isRightlyPostponed(progress)));
     }
     List<NodeId> masked = progress.data().masked().nodes(progress.data().copies());
     if (!masked.isEmpty()) {
       return Optional.of(
           Finding.open(ChecklistMsg.MASKED, masked)
               .causedBy(progress.data().masked().writes())
-              .askedIf(isAsked));
+              .requiredIf(isAsked));
     }
     return wrongKeys.isEmpty()
         ? Optional.empty()
@@ -135,7 +135,7 @@ final class DataCheck {
             Finding.open(
                     ChecklistMsg.WRONG_VALUES,
                     wrongKeys.stream().sorted().limit(KEYS_NAMED).toList())
-                .askedIf(isAsked));
+                .requiredIf(isAsked));
   }
 
   private static boolean wasSpoiledByTrainee(String key, DrillProgress progress) {

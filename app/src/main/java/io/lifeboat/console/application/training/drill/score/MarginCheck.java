@@ -10,7 +10,6 @@ import io.lifeboat.console.application.training.drill.score.Checklist.Finding;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Checks how many more failures the cluster tolerates. */
 final class MarginCheck {
@@ -23,58 +22,62 @@ final class MarginCheck {
     }
     // Until it has an outcome, the cluster may still refuse it.
     return progress.response().actions().stream()
-        .filter(each -> each.spendsMargin() && each.worth() == TraineeAction.Rating.UNNECESSARY)
+        .filter(each -> each.spendsMargin() && each.isUnnecessary())
         .filter(each -> each.outcome() != null || progress.end() != null)
         .findFirst()
         .map(
             action ->
                 Finding.failed(ChecklistMsg.MARGIN_SPENT, action.quoted())
                     .causedBy(List.of(action)))
-        .orElseGet(() -> ofPresent(progress, state));
+        .orElseGet(() -> ofCurrentState(progress, state));
   }
 
-  static Finding ofPresent(DrillProgress progress, ConsoleState state) {
+  static Finding ofCurrentState(DrillProgress progress, ConsoleState state) {
     ServiceState service = state.service();
     if (!service.marginKnown()) {
       return Finding.notChecked(ChecklistMsg.MARGIN_NOT_KNOWN);
     }
-    int wanted = progress.left().wantedMargin();
-    if (service.margin() >= wanted) {
-      List<NodeId> behind = progress.drill().goals() == null ? List.of() : findLagging(state);
-      return service.margin() - behind.size() >= wanted
+    int requiredMargin = progress.left().wantedMargin();
+    if (service.margin() >= requiredMargin) {
+      List<NodeId> lagging =
+          progress.drill().goals() == null ? List.of() : findLaggingVoters(state);
+      return service.margin() - lagging.size() >= requiredMargin
           ? Finding.met(ChecklistMsg.MEMBERS_WORKING, service.available(), service.voters())
-          : Finding.open(ChecklistMsg.MEMBERS_BEHIND, behind).askedIf(progress.asksForRecovery());
+          : Finding.open(ChecklistMsg.MEMBERS_BEHIND, lagging)
+              .requiredIf(progress.asksForRecovery());
     }
-    return describeShortfall(service, wanted)
-        .causedBy(findTakers(progress, state))
-        .askedIf(progress.asksForRecovery() || service.margin() < progress.left().struckMargin());
+    int marginAfterFaults = progress.left().struckMargin();
+    return describeShortfall(service, requiredMargin)
+        .causedBy(findActionsThatTookNodesOut(progress, state))
+        .requiredIf(progress.asksForRecovery() || service.margin() < marginAfterFaults);
   }
 
-  private static Finding describeShortfall(ServiceState service, int wanted) {
+  private static Finding describeShortfall(ServiceState service, int requiredMargin) {
     if (service.available() < service.voters()) {
       return Finding.open(ChecklistMsg.MEMBERS_MISSING, service.available(), service.voters());
     }
-    return service.voters() <= 2 * wanted
-        ? Finding.open(ChecklistMsg.MEMBERS_TOO_FEW, service.voters(), 2 * wanted + 1)
+    return service.voters() <= 2 * requiredMargin
+        ? Finding.open(ChecklistMsg.MEMBERS_TOO_FEW, service.voters(), 2 * requiredMargin + 1)
         : Finding.open(ChecklistMsg.MEMBERS_UNLINKED);
   }
 
-  /** The needless actions whose nodes are still missing. */
-  private static List<TraineeAction> findTakers(DrillProgress progress, ConsoleState state) {
+  /** The unnecessary actions whose nodes are still missing. */
+  private static List<TraineeAction> findActionsThatTookNodesOut(
+      DrillProgress progress, ConsoleState state) {
     Set<NodeId> working = state.topology().workingGroup(state.service().leader());
     return progress.response().actions().stream()
         .filter(
             each ->
-                each.worth() == TraineeAction.Rating.UNNECESSARY
-                    && !working.containsAll(CommandNames.targets(each.command())))
+                each.isUnnecessary() && !working.containsAll(CommandNames.targets(each.command())))
         .toList();
   }
 
   /** A voter that does not catch up cannot help to commit a write. */
-  private static List<NodeId> findLagging(ConsoleState state) {
-    return Stream.concat(state.alarms().active().stream(), state.alarms().shelved().stream())
-        .filter(line -> line.key().kind() == AlarmKind.REPLICA_LAGGING)
-        .filter(line -> line.raises() > 0 && line.clearedMicros() == null && !line.clearing())
+  private static List<NodeId> findLaggingVoters(ConsoleState state) {
+    return state
+        .alarms()
+        .standing()
+        .filter(line -> line.key().kind() == AlarmKind.REPLICA_LAGGING && !line.clearing())
         .flatMap(line -> line.key().subject().nodes().stream())
         .filter(node -> state.topology().workingGroup(state.service().leader()).contains(node))
         .sorted()

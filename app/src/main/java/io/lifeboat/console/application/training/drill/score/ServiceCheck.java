@@ -27,12 +27,12 @@ final class ServiceCheck {
     if (caused != null && caused.counts()) {
       return caused.toFinding();
     }
-    return ofPresent(progress, state);
+    return ofCurrentState(progress, state);
   }
 
-  static Finding ofPresent(DrillProgress progress, ConsoleState state) {
+  static Finding ofCurrentState(DrillProgress progress, ConsoleState state) {
     return findObstacle(progress, state)
-        .map(open -> open.askedIf(progress.causedOutage() != null || progress.asksForRecovery()))
+        .map(open -> open.requiredIf(progress.causedOutage() != null || progress.asksForRecovery()))
         .orElseGet(() -> describeService(state));
   }
 

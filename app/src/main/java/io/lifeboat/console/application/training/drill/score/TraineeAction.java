@@ -68,6 +68,10 @@ public record TraineeAction(
     return Text.of(ChecklistMsg.BY_ACTION, CommandText.of(command).name());
   }
 
+  boolean isUnnecessary() {
+    return worth == Rating.UNNECESSARY;
+  }
+
   /** Whether it may have changed the cluster. */
   public boolean isChange() {
     return worth != Rating.LOOKED && worth != Rating.REFUSED;
