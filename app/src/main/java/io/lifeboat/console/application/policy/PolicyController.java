@@ -86,41 +86,6 @@ public final class PolicyController {
       Measurements measurements,
       Supplier<Optional<PolicyVersion>> active,
       @Nullable PolicyActivation target) {
-    return of(
-        uiThread,
-        new PolicyHistoryStore(file),
-        new DraftStore(draftFile(file)),
-        measurements,
-        active,
-        target);
-  }
-
-  /**
-   * A controller for a recording, whose policies are read from its facts and not stored.
-   *
-   * @param unsaved the file for unsaved text
-   */
-  public static PolicyController ofRecording(
-      Executor uiThread,
-      Path unsaved,
-      Measurements measurements,
-      Supplier<Optional<PolicyVersion>> active) {
-    return of(
-        uiThread,
-        new PolicyHistoryStore(null),
-        new DraftStore(unsaved),
-        measurements,
-        active,
-        null);
-  }
-
-  private static PolicyController of(
-      Executor uiThread,
-      PolicyHistoryStore store,
-      DraftStore drafts,
-      Measurements measurements,
-      Supplier<Optional<PolicyVersion>> active,
-      @Nullable PolicyActivation target) {
     // Only one request of each kind is in progress, so the queue is never full.
     ExecutorService away =
         new ThreadPoolExecutor(
@@ -135,8 +100,8 @@ public final class PolicyController {
         new ScriptEngines(),
         PythonRuntime.shared()::warmUp,
         PolicyThreads.of(away, uiThread),
-        store,
-        drafts,
+        new PolicyHistoryStore(file),
+        new DraftStore(draftFile(file)),
         measurements,
         active,
         target,

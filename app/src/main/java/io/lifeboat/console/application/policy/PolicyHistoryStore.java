@@ -6,26 +6,20 @@ import io.lifeboat.cluster.text.TextTooLongException;
 import io.lifeboat.console.application.files.UserFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /** Stores the versions of policies. */
 public final class PolicyHistoryStore {
   /** Fifty texts of 16 KiB, with space for the JSON syntax. */
   private static final int MAX_BYTES = 4 * 1024 * 1024;
 
-  private final @Nullable UserFile file;
+  private final UserFile file;
 
-  /**
-   * @param file null for a store that has no versions and stores none
-   */
-  public PolicyHistoryStore(@Nullable Path file) {
-    this.file = file == null ? null : new UserFile(file);
+  public PolicyHistoryStore(Path file) {
+    this.file = new UserFile(file);
   }
 
   UserFile.Loaded<PolicyHistory> load() {
-    return file == null
-        ? new UserFile.Loaded<>(PolicyHistory.none(), null)
-        : file.load(PolicyHistoryStore::read, PolicyHistory.none());
+    return file.load(PolicyHistoryStore::read, PolicyHistory.none());
   }
 
   private static PolicyHistory read(Path path) throws IOException, BadScenarioException {
@@ -39,8 +33,6 @@ public final class PolicyHistoryStore {
   }
 
   void save(PolicyHistory history) throws IOException {
-    if (file != null) {
-      file.save(PolicyHistoryJson.write(history));
-    }
+    file.save(PolicyHistoryJson.write(history));
   }
 }

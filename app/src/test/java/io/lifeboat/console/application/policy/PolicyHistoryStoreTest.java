@@ -94,14 +94,6 @@ class PolicyHistoryStoreTest {
   }
 
   @Test
-  void noOpStorePersistsNothing() throws IOException {
-    PolicyHistoryStore nowhere = new PolicyHistoryStore(null);
-    nowhere.save(PolicyHistory.none().with(version(1)));
-    assertThat(nowhere.load().content().versions()).isEmpty();
-    assertThat(nowhere.load().problem()).isNull();
-  }
-
-  @Test
   void rejectsMissingUnknownOrMalformedFields() throws IOException {
     store.save(PolicyHistory.none().with(version(1)));
     String whole = Files.readString(file);
