@@ -16,8 +16,6 @@ public record ClientRates(
     double acknowledgedPerSecond,
     double writesPerSecond,
     double refusedPerSecond,
-    double notKnownPerSecond,
-    double failedPerSecond,
     int inFlight,
     double p50Ms,
     double p99Ms,
@@ -28,8 +26,7 @@ public record ClientRates(
     Fact.@Nullable WritesCounted writes,
     ServiceAccount account) {
   public static final ClientRates NONE =
-      new ClientRates(
-          0, 0, 0, 0, 0, 0, Double.NaN, Double.NaN, 0, 0, 0, 0, null, ServiceAccount.EMPTY);
+      new ClientRates(0, 0, 0, 0, Double.NaN, Double.NaN, 0, 0, 0, 0, null, ServiceAccount.EMPTY);
 
   public boolean hasUnsentSince(long fromMicros) {
     return account.slotsBetween(fromMicros, Long.MAX_VALUE).stream()
@@ -49,8 +46,6 @@ public record ClientRates(
         acknowledgedPerSecond,
         writesPerSecond,
         refusedPerSecond,
-        notKnownPerSecond,
-        failedPerSecond,
         inFlight,
         p50Ms,
         p99Ms,

@@ -36,18 +36,10 @@ public record DigestVerdict(List<DigestGroup> groups, @Nullable DigestGroup majo
   }
 
   /**
-   * Compares the digests.
+   * Compares the digests of replicas, which need not all be independent.
    *
    * @param digests of one index, by node
    * @param members how many replicas there are
-   */
-  public static DigestVerdict of(Map<NodeId, String> digests, int members) {
-    return of(digests, members, Set.of());
-  }
-
-  /**
-   * Compares the digests of replicas that are not all independent.
-   *
    * @param copies the replicas that took the data in question from another one. They add no weight
    *     to a group, but a group of copies alone stands for their source
    */

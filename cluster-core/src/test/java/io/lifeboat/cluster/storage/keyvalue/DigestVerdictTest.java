@@ -8,6 +8,7 @@ import io.lifeboat.cluster.storage.keyvalue.DigestVerdict.Kind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
@@ -26,7 +27,7 @@ class DigestVerdictTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource
   void judges(String digests, Kind kind, String suspects, String trusted) {
-    DigestVerdict verdict = DigestVerdict.of(reported(digests), digests.length());
+    DigestVerdict verdict = DigestVerdict.of(reported(digests), digests.length(), Set.of());
     assertThat(verdict.kind()).isEqualTo(kind);
     assertThat(verdict.suspects()).hasToString("[" + suspects + "]");
     assertThat(String.valueOf(verdict.trustedReplica())).isEqualTo(trusted);
@@ -61,7 +62,7 @@ class DigestVerdictTest {
       reported.put(NodeId.of(i + 1), digests.get(i));
     }
 
-    DigestVerdict verdict = DigestVerdict.of(reported, members);
+    DigestVerdict verdict = DigestVerdict.of(reported, members, Set.of());
 
     for (NodeId node : reported.keySet()) {
       boolean oneOtherIsMost =

@@ -8,10 +8,8 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
-import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.console.application.state.SafetyMsg;
 import io.lifeboat.console.application.state.SafetyState.Property;
-import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.KeysByName;
@@ -53,17 +51,6 @@ public final class Wording {
   /** A member of the configuration, with its type unless it votes. */
   public static Text of(Member member) {
     return MEMBERS.text(member.type(), member.node());
-  }
-
-  /** A requested change of members. */
-  public static Text of(Membership.Change change) {
-    NodeId with = change.with();
-    return switch (change.kind()) {
-      case ADD -> Text.of(CommandMsg.DO_ADD_NODE, change.node());
-      case REMOVE -> Text.of(CommandMsg.DO_REMOVE_NODE, change.node());
-      case REPLACE ->
-          Text.of(CommandMsg.DO_REPLACE_NODE, change.node(), with == null ? change.node() : with);
-    };
   }
 
   /** Ordered by number, the client last. */

@@ -17,8 +17,6 @@ final class ClientsReducer {
         acknowledged * perSecond,
         f.acknowledgedWrites() * perSecond,
         f.refused() * perSecond,
-        f.notKnown() * perSecond,
-        f.failed() * perSecond,
         f.inFlight(),
         acknowledged > 0 ? f.p50Micros() / MICROS_PER_MS : Double.NaN,
         acknowledged > 0 ? f.p99Micros() / MICROS_PER_MS : Double.NaN,

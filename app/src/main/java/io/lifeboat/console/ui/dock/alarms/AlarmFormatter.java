@@ -11,9 +11,6 @@ import io.lifeboat.console.ui.kit.i18n.I18n;
 
 /** Texts shared by the alarm banner and the alarm list. */
 final class AlarmFormatter {
-  private static final long MICROS_PER_SECOND = 1_000_000;
-  private static final long SECONDS_PER_MINUTE = 60;
-  private static final long MINUTES_PER_HOUR = 60;
   private static final KeysByName<AlarmPriority> PRIORITIES =
       KeysByName.of(AlarmPriority.class, AlarmBoardMsg.class, "rank-*");
 
@@ -27,20 +24,6 @@ final class AlarmFormatter {
   /** "Priority: Urgent". */
   static Text describePriority(AlarmPriority priority) {
     return Text.of(AlarmBoardMsg.PRIORITY_NAMED, name(priority));
-  }
-
-  /** Formats a duration: in seconds up to a minute, in minutes up to an hour. */
-  static Text formatDuration(long micros) {
-    long seconds = Math.max(0, micros) / MICROS_PER_SECOND;
-    long minutes = seconds / SECONDS_PER_MINUTE;
-    if (minutes == 0) {
-      return Text.of(AlarmBoardMsg.SPAN_SECONDS, seconds);
-    }
-    if (minutes < MINUTES_PER_HOUR) {
-      return Text.of(AlarmBoardMsg.SPAN_MINUTES, minutes, seconds % SECONDS_PER_MINUTE);
-    }
-    return Text.of(
-        AlarmBoardMsg.SPAN_HOURS, minutes / MINUTES_PER_HOUR, minutes % MINUTES_PER_HOUR);
   }
 
   /** "raised 3 times, chattering", or nothing. */

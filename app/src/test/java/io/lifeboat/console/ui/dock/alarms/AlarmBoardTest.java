@@ -136,18 +136,6 @@ class AlarmBoardTest {
     assertThat(AlarmBannerModel.of(alarms).orElseThrow().isShown()).isFalse();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "-5, 0 s",
-    "59999999, 59 s",
-    "60000000, 1 min 0 s",
-    "3599000000, 59 min 59 s",
-    "7260000000, 2 h 1 min"
-  })
-  void formatsDurationsInReadableUnits(long micros, String said) {
-    assertThat(text(AlarmFormatter.formatDuration(micros))).isEqualTo(said);
-  }
-
   @Test
   void summarizesAlarmFloodUntilExpanded() {
     List<AlarmLine> many = new ArrayList<>();
