@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,45 +63,15 @@ public record Preferences(
   }
 
   public Preferences withTourSeen(boolean next) {
-    return new Preferences(
-        language,
-        theme,
-        textScale,
-        reduceMotion,
-        window,
-        dividers,
-        decks,
-        next,
-        details,
-        openedPages);
+    return with(draft -> draft.tourSeen = next);
   }
 
   public Preferences withLanguage(Language next) {
-    return new Preferences(
-        next,
-        theme,
-        textScale,
-        reduceMotion,
-        window,
-        dividers,
-        decks,
-        tourSeen,
-        details,
-        openedPages);
+    return with(draft -> draft.language = next);
   }
 
   public Preferences withTheme(ThemeChoice next) {
-    return new Preferences(
-        language,
-        next,
-        textScale,
-        reduceMotion,
-        window,
-        dividers,
-        decks,
-        tourSeen,
-        details,
-        openedPages);
+    return with(draft -> draft.theme = next);
   }
 
   /** Applies the choices for one run. Null keeps the saved choice. */
@@ -112,83 +83,70 @@ public record Preferences(
   /** Changes the text size to the nearest allowed one. */
   public Preferences withTextScale(double next) {
     double allowed = Math.clamp(next, LEAST_TEXT_SCALE, MAX_TEXT_SCALE);
-    return new Preferences(
-        language,
-        theme,
-        allowed,
-        reduceMotion,
-        window,
-        dividers,
-        decks,
-        tourSeen,
-        details,
-        openedPages);
+    return with(draft -> draft.textScale = allowed);
   }
 
   public Preferences withReduceMotion(boolean next) {
-    return new Preferences(
-        language, theme, textScale, next, window, dividers, decks, tourSeen, details, openedPages);
+    return with(draft -> draft.reduceMotion = next);
   }
 
   public Preferences withView(boolean nextDetails, Set<String> nextPages) {
-    return new Preferences(
-        language,
-        theme,
-        textScale,
-        reduceMotion,
-        window,
-        dividers,
-        decks,
-        tourSeen,
-        nextDetails,
-        nextPages);
+    return with(
+        draft -> {
+          draft.details = nextDetails;
+          draft.openedPages = nextPages;
+        });
   }
 
   public Preferences withWindow(@Nullable WindowBounds next) {
-    return new Preferences(
-        language,
-        theme,
-        textScale,
-        reduceMotion,
-        next,
-        dividers,
-        decks,
-        tourSeen,
-        details,
-        openedPages);
+    return with(draft -> draft.window = next);
   }
 
   /** Changes the positions of the dividers in one pane. */
   public Preferences withDividers(String pane, List<Double> positions) {
     Map<String, List<Double>> next = new TreeMap<>(dividers);
     next.put(pane, positions);
-    return new Preferences(
-        language,
-        theme,
-        textScale,
-        reduceMotion,
-        window,
-        next,
-        decks,
-        tourSeen,
-        details,
-        openedPages);
+    return with(draft -> draft.dividers = next);
   }
 
   /** Changes the selected panel of one tab group. */
   public Preferences withSelectedTab(String deck, String content) {
     Map<String, String> next = new TreeMap<>(decks);
     next.put(deck, content);
-    return new Preferences(
-        language,
-        theme,
-        textScale,
-        reduceMotion,
-        window,
-        dividers,
-        next,
-        tourSeen,
-        details,
-        openedPages);
+    return with(draft -> draft.decks = next);
+  }
+
+  private Preferences with(Consumer<Draft> change) {
+    Draft draft = new Draft();
+    change.accept(draft);
+    return draft.toPreferences();
+  }
+
+  /** A mutable copy of the fields, used to build modified preferences. */
+  private final class Draft {
+    private Language language = language();
+    private ThemeChoice theme = theme();
+    private double textScale = textScale();
+    private boolean reduceMotion = reduceMotion();
+    private @Nullable WindowBounds window = window();
+    private Map<String, List<Double>> dividers = dividers();
+    private Map<String, String> decks = decks();
+    private boolean tourSeen = tourSeen();
+    private boolean details = details();
+    private Set<String> openedPages = openedPages();
+
+    Preferences toPreferences() {
+      return new Preferences(
+          language,
+          theme,
+          textScale,
+          reduceMotion,
+          window,
+          dividers,
+          decks,
+          tourSeen,
+          details,
+          openedPages);
+    }
   }
 }
