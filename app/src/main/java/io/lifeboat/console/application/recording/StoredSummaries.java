@@ -2,6 +2,7 @@ package io.lifeboat.console.application.recording;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.hash.Hashing;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.TextFile;
 import io.lifeboat.console.application.files.AtomicFile;
@@ -11,9 +12,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,14 +96,15 @@ final class StoredSummaries {
 
   private static String checksum(String stamp, String json) throws IOException {
     try (InputStream build = StoredSummaries.class.getResourceAsStream(BUILD)) {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
       if (build == null) {
         throw new IOException("the version of this build is not known");
       }
-      digest.update(build.readAllBytes());
-      return HexFormat.of().formatHex(digest.digest((stamp + "\n" + json).getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
+      return Hashing.sha256()
+          .newHasher()
+          .putBytes(build.readAllBytes())
+          .putString(stamp + "\n" + json, UTF_8)
+          .hash()
+          .toString();
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.export;
 
+import com.google.common.hash.Hashing;
 import io.lifeboat.console.application.files.BuiltInFile;
 import io.lifeboat.console.application.text.ExportMsg;
 import io.lifeboat.console.application.text.HtmlPage;
@@ -7,8 +8,6 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -99,12 +98,7 @@ public record TalkPage(
   }
 
   private static String hash(String script) {
-    try {
-      return Base64.getEncoder()
-          .encodeToString(
-              MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return Base64.getEncoder()
+        .encodeToString(Hashing.sha256().hashString(script, StandardCharsets.UTF_8).asBytes());
   }
 }

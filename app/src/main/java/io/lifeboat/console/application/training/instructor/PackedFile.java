@@ -1,17 +1,13 @@
 package io.lifeboat.console.application.training.instructor;
 
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -20,13 +16,12 @@ final class PackedFile {
   private PackedFile() {}
 
   static ClusterCheckpoint.CopiedFile pack(Path file, Path to) throws IOException {
-    MessageDigest digest = sha256();
-    long bytes;
-    try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest);
+    try (HashingInputStream in =
+            new HashingInputStream(Hashing.sha256(), Files.newInputStream(file));
         OutputStream out = new GZIPOutputStream(Files.newOutputStream(to), 1 << 16)) {
-      bytes = in.transferTo(out);
+      long bytes = in.transferTo(out);
+      return new ClusterCheckpoint.CopiedFile(bytes, in.hash().toString());
     }
-    return new ClusterCheckpoint.CopiedFile(bytes, HexFormat.of().formatHex(digest.digest()));
   }
 
   /**
@@ -36,18 +31,19 @@ final class PackedFile {
    */
   static void unpack(String name, Path packed, ClusterCheckpoint.CopiedFile expected, Path file)
       throws IOException {
-    MessageDigest digest = sha256();
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(packed), 1 << 16);
-        OutputStream out =
-            new BoundedOutput(
-                new DigestOutputStream(Files.newOutputStream(file), digest), expected.bytes())) {
+    String sha256;
+    try (HashingInputStream in =
+            new HashingInputStream(
+                Hashing.sha256(), new GZIPInputStream(Files.newInputStream(packed), 1 << 16));
+        OutputStream out = new BoundedOutput(Files.newOutputStream(file), expected.bytes())) {
       in.transferTo(out);
+      sha256 = in.hash().toString();
     } catch (NoSuchFileException e) {
       throw damagedException(name, "it is missing", e);
     } catch (IOException e) {
       throw damagedException(name, String.valueOf(e.getMessage()), e);
     }
-    if (!HexFormat.of().formatHex(digest.digest()).equals(expected.sha256())) {
+    if (!sha256.equals(expected.sha256())) {
       throw new CheckpointStore.DamagedException(
           name, "its SHA-256 is not that of the file that was copied");
     }
@@ -76,14 +72,6 @@ final class PackedFile {
         throw new IOException("it is longer than the file that was copied");
       }
       out.write(bytes, from, count);
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
     }
   }
 }
