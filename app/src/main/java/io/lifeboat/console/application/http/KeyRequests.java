@@ -22,7 +22,6 @@ import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -117,7 +116,7 @@ record KeyRequests(ClientPort clients, Supplier<ConsoleState> state, Messages me
     if (headers.containsKey("Content-Range")) {
       return Response.line(400, messages.get(HttpMsg.PARTIAL_VALUE));
     }
-    if (!UNENCODED.matcher(valueOf(headers, "Content-Encoding")).matches()) {
+    if (!UNENCODED.matcher(RequestGuard.valueOf(headers, "Content-Encoding")).matches()) {
       return Response.line(415, messages.get(HttpMsg.ENCODED_VALUE))
           .with("Accept-Encoding", "identity");
     }
@@ -125,7 +124,7 @@ record KeyRequests(ClientPort clients, Supplier<ConsoleState> state, Messages me
     if (body.length > MAX_BODY_BYTES) {
       return refused(ClientAnswer.Cause.TOO_LARGE, clients.limits().tooLarge());
     }
-    if (!readsAsUtf8(valueOf(headers, "Content-Type"), body)) {
+    if (!readsAsUtf8(RequestGuard.valueOf(headers, "Content-Type"), body)) {
       return Response.line(415, messages.get(HttpMsg.WRONG_TYPE));
     }
     String value = decode(body);
@@ -155,10 +154,6 @@ record KeyRequests(ClientPort clients, Supplier<ConsoleState> state, Messages me
     }
     Charset charset = Charset.forName(declared.group(1), null);
     return charset != null && new String(body, charset).equals(new String(body, UTF_8));
-  }
-
-  private static String valueOf(Headers headers, String name) {
-    return String.join(",", headers.getOrDefault(name, List.of()));
   }
 
   private Response write(ClientRequest request) {

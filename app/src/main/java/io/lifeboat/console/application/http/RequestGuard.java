@@ -61,7 +61,7 @@ final class RequestGuard {
         && MessageDigest.isEqual(token.getBytes(UTF_8), bearer.group(1).getBytes(UTF_8));
   }
 
-  private static String valueOf(Headers headers, String name) {
+  static String valueOf(Headers headers, String name) {
     return String.join(",", headers.getOrDefault(name, List.of()));
   }
 }

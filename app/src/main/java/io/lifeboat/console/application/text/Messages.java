@@ -2,6 +2,7 @@ package io.lifeboat.console.application.text;
 
 import io.lifeboat.cluster.model.EngineKind;
 import java.text.MessageFormat;
+import java.text.NumberFormat;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -70,6 +71,14 @@ public final class Messages {
 
   public Language language() {
     return language;
+  }
+
+  /** Formats a number for the language, with the given number of decimals. */
+  public String number(double value, int decimals) {
+    NumberFormat format = NumberFormat.getNumberInstance(locale());
+    format.setMinimumFractionDigits(decimals);
+    format.setMaximumFractionDigits(decimals);
+    return format.format(value);
   }
 
   public Locale locale() {

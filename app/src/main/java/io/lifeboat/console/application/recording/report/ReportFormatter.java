@@ -29,7 +29,6 @@ import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.Lesson;
-import java.text.NumberFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,10 +79,7 @@ final class ReportFormatter {
   }
 
   String number(double value, int decimals) {
-    NumberFormat format = NumberFormat.getNumberInstance(messages.locale());
-    format.setMinimumFractionDigits(decimals);
-    format.setMaximumFractionDigits(decimals);
-    return format.format(value);
+    return messages.number(value, decimals);
   }
 
   static @Nullable Double elapsedMs(@Nullable Long fromMicros, long toMicros) {

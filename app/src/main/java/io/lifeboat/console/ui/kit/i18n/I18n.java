@@ -5,7 +5,6 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
-import java.text.NumberFormat;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -96,9 +95,6 @@ public final class I18n {
 
   /** Formats a number for the user's locale with the given number of decimals. */
   public String number(double value, int decimals) {
-    NumberFormat format = NumberFormat.getNumberInstance(locale());
-    format.setMinimumFractionDigits(decimals);
-    format.setMaximumFractionDigits(decimals);
-    return format.format(value);
+    return messages().number(value, decimals);
   }
 }
