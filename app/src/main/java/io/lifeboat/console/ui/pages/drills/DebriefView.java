@@ -437,7 +437,7 @@ public final class DebriefView extends BorderPane {
 
   private Node createEffectView(Debrief.Effect effect) {
     VBox box = Boxes.column("drill-task");
-    box.getChildren().add(Labels.of(i18n.text(DrillMsg.EFFECT, effect.words(), effect.worth())));
+    box.getChildren().add(Labels.of(i18n.text(DrillMsg.EFFECT, effect.words(), effect.rating())));
     for (var each : effect.consequences()) {
       box.getChildren().add(Labels.of("→ " + i18n.text(each), "muted"));
     }

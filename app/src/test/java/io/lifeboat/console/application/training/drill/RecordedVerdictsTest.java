@@ -76,7 +76,7 @@ class RecordedVerdictsTest {
         .contains("“Remove n2” put acknowledged data at risk", "the data of n1 was wrong");
     assertThat(ENGLISH.format(debrief.reasons().decision()))
         .isEqualTo("It was decided at 0:28, by “Remove n2”.");
-    assertThat(ENGLISH.format(debrief.effects().getLast().worth())).contains("The data is whole");
+    assertThat(ENGLISH.format(debrief.effects().getLast().rating())).contains("The data is whole");
   }
 
   @Test

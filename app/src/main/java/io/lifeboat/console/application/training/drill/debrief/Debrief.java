@@ -131,7 +131,7 @@ public record Debrief(
    *
    * @param consequences facts that name the action as their cause
    */
-  public record Effect(Text words, Text worth, List<Text> consequences) {
+  public record Effect(Text words, Text rating, List<Text> consequences) {
     public Effect {
       consequences = List.copyOf(consequences);
     }
@@ -213,9 +213,9 @@ public record Debrief(
         progress.response().actions().stream()
             .filter(
                 each ->
-                    each.worth() == TraineeAction.Rating.LOOKED
+                    each.rating() == TraineeAction.Rating.LOOKED
                         || each.command() instanceof OperatorCommand.ClientWrite)
-            .filter(each -> each.worth() != TraineeAction.Rating.REFUSED)
+            .filter(each -> each.rating() != TraineeAction.Rating.REFUSED)
             .map(
                 each ->
                     new ServiceMark(
@@ -289,7 +289,7 @@ public record Debrief(
     if (action.endangered() || score.checklist().spoiledBy(action.id()).isPresent()) {
       return false;
     }
-    return switch (action.worth()) {
+    return switch (action.rating()) {
       case NEEDED, MITIGATION -> true;
       case UNNECESSARY, SAFETY_LEVER -> false;
       case LOOKED, REFUSED -> null;
@@ -385,6 +385,6 @@ public record Debrief(
         .checklist()
         .spoiledBy(action.id())
         .map(item -> Text.of(DrillMsg.WORTH_SPOILED, item.title()))
-        .orElseGet(() -> RATINGS.text(action.worth()));
+        .orElseGet(() -> RATINGS.text(action.rating()));
   }
 }

@@ -228,7 +228,7 @@ final class ActionRater {
         return UNDONE_BY.getOrDefault(earlierWord, Set.of()).contains(word)
             || (SETTINGS.contains(word)
                 && word.equals(earlierWord)
-                && earlier.worth() == Rating.UNNECESSARY);
+                && earlier.rating() == Rating.UNNECESSARY);
       }
     }
     return false;

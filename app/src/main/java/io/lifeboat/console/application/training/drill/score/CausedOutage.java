@@ -54,7 +54,7 @@ record CausedOutage(
   }
 
   private boolean isMitigation() {
-    return action != null && action.worth() == Rating.MITIGATION;
+    return action != null && action.rating() == Rating.MITIGATION;
   }
 
   /** The first outage that counts, or else one that has just begun; null if there is neither. */
@@ -109,7 +109,7 @@ record CausedOutage(
         .filter(
             action ->
                 costsQuorum(action, progress, transition)
-                    || (action.worth() == Rating.MITIGATION
+                    || (action.rating() == Rating.MITIGATION
                         && turnsClientsAway(action, progress, transition))
                     || (action.isUnnecessary()
                         && (costsLeader(action, progress, transition)
@@ -120,7 +120,7 @@ record CausedOutage(
   }
 
   private static long toleratedMicros(TraineeAction action) {
-    if (action.worth() == Rating.MITIGATION) {
+    if (action.rating() == Rating.MITIGATION) {
       return MITIGATION_TOLERATED_MICROS;
     }
     return action.command() instanceof NemesisCommand.KillNode

@@ -17,7 +17,7 @@ final class Gambles {
     List<TraineeAction> needless =
         progress.response().actions().stream()
             .filter(
-                each -> each.worth() == TraineeAction.Rating.UNNECESSARY && each.outcome() != null)
+                each -> each.rating() == TraineeAction.Rating.UNNECESSARY && each.outcome() != null)
             .toList();
     return needless.stream()
         .filter(each -> promotesNamedDamage(each, progress))

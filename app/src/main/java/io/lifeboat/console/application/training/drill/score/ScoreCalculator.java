@@ -220,7 +220,7 @@ public final class ScoreCalculator {
     Penalties penalties = progress.drill().penalties();
     List<Text> unnecessary =
         progress.response().actions().stream()
-            .filter(each -> each.worth() == Rating.UNNECESSARY)
+            .filter(each -> each.rating() == Rating.UNNECESSARY)
             .map(ScoreCalculator::name)
             .toList();
     if (!unnecessary.isEmpty()) {
@@ -257,7 +257,7 @@ public final class ScoreCalculator {
     }
     long levers =
         progress.response().actions().stream()
-            .filter(each -> each.worth() == Rating.SAFETY_LEVER)
+            .filter(each -> each.rating() == Rating.SAFETY_LEVER)
             .count();
     if (levers > 0) {
       lines.add(

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the person, in an exercise
  * @param outcome null while there is none
- * @param worth how it counts for the score, as far as is known
+ * @param rating how it counts for the score, as far as is known
  * @param endangered whether facts that it certainly caused show a lost quorum
  * @param spendsMargin whether it takes the last working node that could fail, while another is out
  */
@@ -23,7 +23,7 @@ public record TraineeAction(
     @Nullable String name,
     long atMicros,
     @Nullable Outcome outcome,
-    Rating worth,
+    Rating rating,
     boolean endangered,
     boolean spendsMargin) {
 
@@ -49,13 +49,13 @@ public record TraineeAction(
         name,
         atMicros,
         end,
-        end instanceof Outcome.Fail ? Rating.REFUSED : worth,
+        end instanceof Outcome.Fail ? Rating.REFUSED : rating,
         endangered,
         spendsMargin);
   }
 
   TraineeAction withDataRisk() {
-    return new TraineeAction(id, command, name, atMicros, outcome, worth, true, spendsMargin);
+    return new TraineeAction(id, command, name, atMicros, outcome, rating, true, spendsMargin);
   }
 
   TraineeAction asNeeded() {
@@ -69,11 +69,11 @@ public record TraineeAction(
   }
 
   boolean isUnnecessary() {
-    return worth == Rating.UNNECESSARY;
+    return rating == Rating.UNNECESSARY;
   }
 
   /** Whether it may have changed the cluster. */
   public boolean isChange() {
-    return worth != Rating.LOOKED && worth != Rating.REFUSED;
+    return rating != Rating.LOOKED && rating != Rating.REFUSED;
   }
 }

@@ -195,7 +195,7 @@ class FairScoreTest {
             .trainee(new OperatorCommand.RestartNode(N2, 0));
 
     assertThat(run.course().response().actions())
-        .extracting(TraineeAction::worth)
+        .extracting(TraineeAction::rating)
         .containsExactly(Rating.UNNECESSARY, Rating.NEEDED, Rating.NEEDED, Rating.UNNECESSARY);
   }
 

@@ -136,7 +136,7 @@ class ChecklistTest {
       run.outage(1).calm(2);
     }
 
-    assertThat(run.calm(6).course().response().actions().getFirst().worth()).isEqualTo(expected);
+    assertThat(run.calm(6).course().response().actions().getFirst().rating()).isEqualTo(expected);
     assertThat(actual(run, Kind.MARGIN).state()).as("its harm").isEqualTo(State.OPEN);
   }
 
@@ -308,7 +308,7 @@ class ChecklistTest {
                     List.of(node)))
             .trainee(new OperatorCommand.TransferLeadership(node));
 
-    assertThat(run.course().response().actions().getFirst().worth()).isEqualTo(Rating.UNNECESSARY);
+    assertThat(run.course().response().actions().getFirst().rating()).isEqualTo(Rating.UNNECESSARY);
   }
 
   @Test

@@ -223,7 +223,7 @@ class DrillReducerTest {
     String refused = run.give(new OperatorCommand.StopNode(N2), Actor.OPERATOR);
     run.done(refused, new Outcome.Fail(FailReason.WRONG_STATE, ""));
     assertThat(run.course().response().actions())
-        .extracting(TraineeAction::worth)
+        .extracting(TraineeAction::rating)
         .containsExactly(
             TraineeAction.Rating.UNNECESSARY,
             TraineeAction.Rating.NEEDED,
@@ -285,7 +285,7 @@ class DrillReducerTest {
     run.trainee(new OperatorCommand.RecoverQuorum(N2)).tell(recovered(3));
 
     assertThat(run.course().data().riskMicros()).isNull();
-    assertThat(run.course().response().actions().getLast().worth())
+    assertThat(run.course().response().actions().getLast().rating())
         .isEqualTo(TraineeAction.Rating.NEEDED);
 
     run.script(new NemesisCommand.DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, true));

@@ -236,12 +236,12 @@ class ScoreBoundariesTest {
         DrillRun.withoutChecklist("compact").trainee(new OperatorCommand.StopNode(N3)).starts(3);
 
     assertThat(run.course().response().actions())
-        .extracting(TraineeAction::worth)
+        .extracting(TraineeAction::rating)
         .containsExactly(Rating.UNNECESSARY, Rating.NEEDED);
   }
 
   private static Rating ratingOf(Command command, DrillRun run) {
-    return run.leaderDies().trainee(command).course().response().actions().getLast().worth();
+    return run.leaderDies().trainee(command).course().response().actions().getLast().rating();
   }
 
   @Test

@@ -91,7 +91,7 @@ class SharesTest {
   void sheddingWhatIsToBeSavedIsUnnecessary(String drill, DegradeSwitch name, Rating expected) {
     DrillRun run = rush(drill).trainee(force(name, SwitchPosition.FORCED_ON));
 
-    assertThat(run.course().response().actions().getFirst().worth()).isEqualTo(expected);
+    assertThat(run.course().response().actions().getFirst().rating()).isEqualTo(expected);
   }
 
   @Test
@@ -217,7 +217,7 @@ class SharesTest {
           .trainee(force(DegradeSwitch.SHED_NORMAL, SwitchPosition.FORCED_ON));
 
       assertThat(run.course().response().actions())
-          .extracting(TraineeAction::worth)
+          .extracting(TraineeAction::rating)
           .containsOnlyOnce(TraineeAction.Rating.UNNECESSARY);
     }
   }
