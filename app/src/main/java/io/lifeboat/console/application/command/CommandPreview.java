@@ -76,7 +76,7 @@ final class CommandPreview {
   /** The sentence for a restart fits only one node. */
   private static boolean isSimilar(Command one, Command other) {
     CommandType kind = CommandType.of(one);
-    return kind == CommandType.of(other)
+    return kind.equals(CommandType.of(other))
         && kind != CommandKind.RESTART
         && kind.description().targets() == Targets.NODES;
   }

@@ -52,7 +52,7 @@ final class Attempts {
       boolean isDone = logged.outcome() instanceof Outcome.Ok;
       boolean isOld = logged.requestedAtMicros() < state.nowMicros() - LASTING_MICROS;
       boolean isOtherChange =
-          LoggedCommand.isMutating(given) && CommandType.of(given) != CommandType.of(command);
+          LoggedCommand.isMutating(given) && !CommandType.of(given).equals(CommandType.of(command));
       if (isDone && (isOtherChange || (isOld && given.equals(command)))) {
         break;
       }

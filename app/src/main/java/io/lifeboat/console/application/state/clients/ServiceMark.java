@@ -79,7 +79,7 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
 
   private static boolean isSameStep(LoggedCommand earlier, LoggedCommand later) {
     CommandType kind = CommandType.of(later.command());
-    return kind == CommandType.of(earlier.command())
+    return kind.equals(CommandType.of(earlier.command()))
         && kind.description().targets() == Description.Targets.NODES
         && later.requestedAtMicros() - earlier.requestedAtMicros() < STEP_MICROS;
   }
