@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# For the scripts that follow the runbook. They set $status and $healthy, and the test puts the runbook's e, c and p first.
+# For the scripts that follow the runbook. They set $status and $healthy, and the test puts the runbook's own functions first.
 all() { e --endpoints="$ENDPOINTS" "$@"; }
 url() { printenv "N${1#n}_CLIENT"; }
 on() { e --endpoints="$(url "$1")" "${@:2}"; }
@@ -8,5 +8,12 @@ members() { awk -F', ' "$1"' {print "n" substr($1, length($1))}' <<<"$status"; }
 id_of() { on "$healthy" member list | grep ", $1," | cut -d, -f1; }
 revision() { all get any -w fields | awk '/"Revision"/ {print $3}'; }
 answer() { lifeboat task answer "$@"; }
-add() { retry on "$healthy" member add "$1" --peer-urls="$(printenv "N${1#n}_PEER")"; lifeboat member start "$1"; }
+peer() { printenv "N${1#n}_PEER"; }
+add() {
+  retry on "$healthy" member add "$1" --learner --peer-urls="$(peer "$1")"
+  member start "$1" --initial-cluster-state=existing
+  retry on "$healthy" member promote "$(id_of "$1")"
+}
+# The runbook says what to do on etcd 3.4. Its last two flags of a restore are three words.
+command -v etcdutl >/dev/null || etcdutl() { etcdctl "${@:1:$#-3}"; }
 replace() { retry on "$healthy" member remove "$(id_of "$1")"; add n4; }

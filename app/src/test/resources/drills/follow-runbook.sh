@@ -31,8 +31,9 @@ no_answer() {
   else
     answer disk-wiped "$@"
     healthy=$(members 1)
-    lifeboat member stop "$healthy" && lifeboat member start "$healthy" --force-new-cluster
-    add n4 && add n5
+    on "$healthy" snapshot save "$DATA/survivor.db"
+    member stop "$healthy"
+    for member in n1 n2 n3; do restore $member "$DATA/survivor.db"; done
   fi
 }
 

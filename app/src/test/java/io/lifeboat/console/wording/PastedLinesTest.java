@@ -130,6 +130,6 @@ class PastedLinesTest {
   void promotionGoesToOneVoter() {
     assertThat(lines())
         .filteredOn(line -> line.contains("member promote"))
-        .allMatch(line -> line.matches(".*--endpoints=\\$N\\d_CLIENT .*"));
+        .allMatch(line -> line.matches(".*--endpoints=(\\$N\\d_CLIENT|(FOLLOWER|INTACT)_URL) .*"));
   }
 }

@@ -27,6 +27,7 @@ record EtcdctlCommands(ConsoleState state) {
   private static final Pattern OFFLINE_COMMAND =
       Pattern.compile("\\betcd[cu]tl(?= snapshot (restore|status)\\b)");
 
+  private static final String REVISION_FLAGS = " --bump-revision[ =]\\d+| --mark-compacted";
   private static final String QUOTA_FLAG = "--quota-backend-bytes=";
   private static final boolean IS_POSIX = EtcdEnvironment.Shell.usual() == EtcdEnvironment.Shell.SH;
 
@@ -73,7 +74,10 @@ record EtcdctlCommands(ConsoleState state) {
 
   // Members
 
-  /** The others' files are set aside, because they would keep them from joining again. */
+  /**
+   * The others' files are set aside, because they would keep them from joining again. The
+   * survivor's are copied, because the flag rewrites them.
+   */
   List<String> recoverFrom(NodeId survivor) {
     List<String> lines = new ArrayList<>();
     for (NodeId node : state.cluster().presentNodes()) {
@@ -84,6 +88,7 @@ record EtcdctlCommands(ConsoleState state) {
         lines.add(moveAside(node));
       }
     }
+    lines.add(copyAside(survivor));
     lines.add(member("start", survivor) + " --force-new-cluster");
     return lines;
   }
@@ -125,6 +130,19 @@ record EtcdctlCommands(ConsoleState state) {
             ? "[ ! -d \"%1$s%2$s\" ] || mv \"%1$s%2$s\" \"%1$sold-%2$s-$(date +%%s)\""
             : "if (Test-Path -LiteralPath \"%1$s%2$s\") { Move-Item -LiteralPath \"%1$s%2$s\""
                 + " \"%1$sold-%2$s-$(Get-Date -Format FileDateTime)\" }";
+    return withFolderOf(node, line);
+  }
+
+  private String copyAside(NodeId node) {
+    return withFolderOf(
+        node,
+        IS_POSIX
+            ? "cp -R \"%1$s%2$s\" \"%1$sold-%2$s-$(date +%%s)\""
+            : "Copy-Item -Recurse -LiteralPath \"%1$s%2$s\""
+                + " \"%1$sold-%2$s-$(Get-Date -Format FileDateTime)\"");
+  }
+
+  private String withFolderOf(NodeId node, String line) {
     return line.formatted(
         "$LIFEBOAT_DATA/", settingsOf(node).map(MemberSettings::folder).orElse(node.value()));
   }
@@ -220,10 +238,16 @@ record EtcdctlCommands(ConsoleState state) {
     return lines;
   }
 
-  /** Version 3.5 moved the commands that work on files to etcdutl, and 3.6 has them only there. */
+  /**
+   * Version 3.5 moved the commands that work on files to etcdutl, and 3.6 has them only there. The
+   * flags that keep a restored revision from going back are missing in the distributions' 3.4.
+   */
   static List<String> forVersion(List<String> lines, String version) {
-    String program = version.startsWith("3.4.") ? "etcdctl" : "etcdutl";
-    return lines.stream().map(line -> OFFLINE_COMMAND.matcher(line).replaceAll(program)).toList();
+    boolean hasEtcdutl = !version.startsWith("3.4.");
+    return lines.stream()
+        .map(line -> OFFLINE_COMMAND.matcher(line).replaceAll(hasEtcdutl ? "etcdutl" : "etcdctl"))
+        .map(line -> hasEtcdutl ? line : line.replaceAll(REVISION_FLAGS, ""))
+        .toList();
   }
 
   /** zsh replaces a word that starts with an equals sign by the path of that program. */

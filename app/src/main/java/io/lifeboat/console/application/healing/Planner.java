@@ -133,7 +133,10 @@ final class Planner {
         .map(
             lines ->
                 new TerminalStep(
-                    Text.of(PlanMsg.RECOVER_BY_HAND, survivor), benefit, evidence, lines))
+                    Text.of(PlanMsg.RECOVER_BY_HAND, survivor),
+                    Wording.joinSentences(benefit, Text.of(PlanMsg.PREFER_SNAPSHOT)),
+                    evidence,
+                    lines))
         .map(step -> PlanStep.of(step, state).withDataLoss());
   }
 

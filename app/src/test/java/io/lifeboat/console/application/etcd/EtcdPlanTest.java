@@ -121,7 +121,9 @@ class EtcdPlanTest {
             .map(step -> String.join("\n", step.terminalLines()))
             .toList();
 
-    assertThat(blocks).anyMatch(block -> block.contains("--force-new-cluster"));
+    assertThat(blocks)
+        .anyMatch(
+            block -> block.matches("(?s).*\ncp -R [^\n]*/n1\"[^\n]*\n.* n1 --force-new-cluster"));
     assertThat(PastedLines.refusedByBash(blocks, folder)).isEmpty();
     assertThat(PastedLines.differentInZsh(blocks, folder)).isEmpty();
   }

@@ -172,7 +172,10 @@ class EtcdRequestsTest {
   void restoreUsesTheProgramOfTheInstalledVersion() {
     List<String> old = List.of("etcdctl snapshot save f", "etcdctl snapshot restore f");
     List<String> current = List.of("etcdctl snapshot save f", "etcdutl snapshot restore f");
+    List<String> bumped = List.of("etcdutl snapshot restore f --bump-revision 9 --mark-compacted");
 
+    assertThat(EtcdctlCommands.forVersion(bumped, "3.7.1")).isEqualTo(bumped);
+    assertThat(EtcdctlCommands.forVersion(bumped, "3.4.23")).containsExactly(old.getLast());
     assertThat(EtcdctlCommands.forVersion(old, "3.6.14")).isEqualTo(current);
     assertThat(EtcdctlCommands.forVersion(current, "3.4.23")).isEqualTo(old);
   }

@@ -32,13 +32,21 @@ record ShellPlay(
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final String SHELL_OPENED = "shell-opened";
 
-  /** The runbook's own functions, and its commands for certificates. */
+  /** The runbook's own functions, and its commands for certificates and for a restore. */
   static String runbookFunctions() throws IOException {
     String page = Files.readString(Path.of("../docs/operating/etcd-runbook.md"));
-    int renewal = page.indexOf("cd \"$LIFEBOAT_DATA/pki\"");
-    return page.substring(page.indexOf("e() {"), page.indexOf("lifeboat task ack"))
+    int renewal = page.indexOf("cd \"$DATA/pki\"");
+    int restore = page.indexOf("etcdutl snapshot restore");
+    int functions = page.indexOf("e() {");
+    return page.substring(functions, page.indexOf("```", functions))
         + "renew_certificates() {\n"
         + page.substring(renewal, page.indexOf("```", renewal))
+        + "}\n"
+        + "restore() {\n"
+        + page.substring(restore, page.indexOf("```", restore))
+            .replace("n1", "$1")
+            .replace("$N1_PEER", "$(peer $1)")
+            .replace("SNAPSHOT", "\"$2\"")
         + "}\n"
         + script("etcd-functions.sh");
   }

@@ -85,6 +85,19 @@ class EtcdDrillsPlayedTest {
               """,
               "n1 started a new cluster from a snapshot"),
           new Script(
+              "etcd-lost-quorum",
+              """
+              lifeboat member stop n1
+              cp -R "$LIFEBOAT_DATA/n1" "$LIFEBOAT_DATA/n1-before-recovery"
+              lifeboat member start n1 --force-new-cluster
+              for n in 2 3; do
+                retry on 1 member add n$n --learner --peer-urls=$(printenv N${n}_PEER)
+                lifeboat member start n$n --initial-cluster-state=existing
+                retry on 1 member promote $(id_of n$n)
+              done
+              """,
+              "n3 was added with the ID"),
+          new Script(
               "etcd-nospace",
               """
               for n in n1 n2 n3; do
@@ -108,9 +121,8 @@ class EtcdDrillsPlayedTest {
               "etcd-dead-member",
               """
               retry on 1 member remove $(id_of n3)
-              retry on 1 member add n4 --learner --peer-urls=$N4_PEER
+              retry on 1 member add n4 --peer-urls=$N4_PEER
               lifeboat member start n4 --initial-cluster-state=existing
-              retry on 1 member promote $(on 1 member list | grep $N4_PEER | cut -d, -f1)
               """,
               "n4 was added with the ID"),
           new Script(

@@ -21,6 +21,8 @@ final class TypedSolution {
           Map.entry("REVISION", "awk '/\"Revision\"/ {print $3}'"),
           Map.entry("N2_ID", "awk '$6 == \"n2\" {print $2}'"),
           Map.entry("N3_ID", "awk '$6 == \"n3\" {print $2}'"),
+          Map.entry("NEW_ID", "awk '/^Member .* added/ {print $2}'"),
+          Map.entry("INTACT_URL", "awk -F', ' '/^http/ && seen[$2]++ {print $1; exit}'"),
           Map.entry("LEADER_URL", "awk '/ true / {print $2}'"),
           Map.entry("LEADER", "awk '/ true / {print \"n\" substr($2, length($2))}'"),
           Map.entry("SICK_MEMBER", "awk '/is unhealthy/ {print \"n\" substr($1, length($1))}'"),
@@ -74,7 +76,7 @@ final class TypedSolution {
     if (line.matches(".* endpoint (status|health).*")) {
       return line + " >>screen 2>&1 || true"; // One member does not answer.
     }
-    return line.matches(".* (member add|member remove|endpoint hashkv) .*")
+    return line.matches(".* (member add|member remove|member promote|endpoint hashkv) .*")
         ? "until " + line + " >answer; do sleep 1; done; cat answer >>screen"
         : line + " >>screen";
   }

@@ -82,7 +82,7 @@ class OnCallInTerminalTest {
                   "\n",
                   CaseWriter.write(BuiltInDrills.load("etcd-already-bootstrapped"), seed)
                       .solution()))
-          .containsPattern("remove N(\\d)_ID\n.* add n\\1 --peer-urls=\\$N\\1_PEER");
+          .containsPattern("remove N(\\d)_ID\n.* add n\\1 --learner --peer-urls=\\$N\\1_PEER");
     }
   }
 
