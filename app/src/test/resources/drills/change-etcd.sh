@@ -8,16 +8,18 @@ look() {
   healthy=$leader
 }
 
+# Prints each member with this number of its status. The columns of the plain output differ between versions.
+numbers() { all endpoint status -w json | grep -oE "\"Endpoint\":\"[^\"]*|\"$1\":[0-9]+" | paste - - | sed -E 's/.*(.)\t.*:/n\1 /'; }
+
 find_weakness() {
   look
-  newest=$(cut -d, -f8 <<<"$status" | sort -n | tail -1)
   isolated=$(members '/no leader/')
-  behind=$(members "\$8 < $newest - 50")
+  behind=$(numbers raftIndex | sort -rnk2 | awk 'NR == 1 {newest = $2} $2 < newest - 50 {print $1}')
   if [ -n "$isolated" ]; then
     echo node-isolated "$isolated"
   elif [ -n "$behind" ]; then
     echo node-behind "$behind"
-  elif [ "$drill" = etcd-patch ] && grep -qE ', [0-9]{2} MB,' <<<"$status"; then
+  elif [ "$drill" = etcd-patch ] && [ -n "$(numbers dbSize | awk '$2 >= 10000000')" ]; then
     echo store-nearly-full
   else
     for member in $(members 1); do
@@ -48,7 +50,7 @@ change() { # MEMBER...
   case $drill in
     etcd-rotate) renew_certificates && return ;;
     etcd-defragment) all compact --physical "$(revision)" ;;
-    etcd-upgrade) on "$leader" snapshot save "$LIFEBOAT_DATA/before.db" ;;
+    etcd-upgrade) on "$leader" snapshot save "$DATA/before.db" && etcdutl snapshot status "$DATA/before.db" ;;
   esac
   for member in "$@"; do
     case $drill in

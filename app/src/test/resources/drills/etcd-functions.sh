@@ -15,5 +15,7 @@ add() {
   retry on "$healthy" member promote "$(id_of "$1")"
 }
 # The runbook says what to do on etcd 3.4. Its last two flags of a restore are three words.
-command -v etcdutl >/dev/null || etcdutl() { etcdctl "${@:1:$#-3}"; }
+if etcdctl version | grep -q 'version: 3\.4\.'; then
+  etcdutl() { if [ "$2" = restore ]; then etcdctl "${@:1:$#-3}"; else etcdctl "$@"; fi; }
+fi
 replace() { retry on "$healthy" member remove "$(id_of "$1")"; add n4; }

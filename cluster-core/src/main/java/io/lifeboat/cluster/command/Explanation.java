@@ -84,7 +84,7 @@ public enum Explanation implements Template {
   ETCD_NEEDS_LINUX("the disk of an etcd member can be slowed only on Linux"),
   ETCD_NO_STRACE("a slow disk needs the program strace; install it, and start Lifeboat again"),
   ETCD_CANNOT_TRACE(
-      "a slow disk needs strace 4.22 or later and the permission to trace a process; check"
+      "a slow disk needs strace 5.11 or later and the permission to trace a process; check"
           + " kernel.yama.ptrace_scope, or give the container SYS_PTRACE"),
   HOST_STARVED("the process of {0} was stopped for {1#} ms"),
   STORE_TORN("the database file of {0} was cut short"),

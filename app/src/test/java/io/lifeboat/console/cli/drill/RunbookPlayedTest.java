@@ -62,6 +62,9 @@ class RunbookPlayedTest {
                   PastedLines.mistakesIn(
                       result.output().lines().filter(line -> line.startsWith("    $ ")).toList()))
               .isEmpty();
+          if (source.id().endsWith("nospace")) {
+            assertThat(result.output()).containsPattern("alarm list\\R.*alarm: ?NOSPACE");
+          }
           assertThat(result.output().contains("PAGE"))
               .as(result.output())
               .isEqualTo(!source.id().endsWith("corrupt-member"));

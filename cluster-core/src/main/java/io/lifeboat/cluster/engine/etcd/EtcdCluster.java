@@ -200,12 +200,13 @@ final class EtcdCluster implements ExternalCluster {
     }
   }
 
-  void onLeadersStatus(MemberStatus status) {
+  void onLeadersStatus(NodeId leader, MemberStatus status) {
     List<String> listed = status.alarms();
     if (listed == null || status.appliedTerm() < list.highestLeaderTerm()) {
       return;
     }
     alarms.onAlarms(listed, status.storeBytes());
+    outputs.onAlarms(leader, listed);
   }
 
   /**

@@ -201,7 +201,7 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
     boolean leads = status != null && monitor.onStatus(status, changes);
     if (status != null && leads) {
       ledTerm = status.appliedTerm();
-      cluster.onLeadersStatus(status);
+      cluster.onLeadersStatus(node, status);
     }
     if (isListDue.getAndSet(false)
         || (leads && monitor.awaitsReadiness())

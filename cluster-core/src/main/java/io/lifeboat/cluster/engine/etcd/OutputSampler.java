@@ -32,8 +32,6 @@ final class OutputSampler {
       Map.of(
           "lost TCP streaming connection",
           TroubleSign.LOST_PEER,
-          "alarm raised",
-          TroubleSign.RAISED_ALARM,
           "rejected connection",
           TroubleSign.REJECTED_CONNECTION,
           "\"level\":\"panic\"",
@@ -91,6 +89,11 @@ final class OutputSampler {
                 () -> List.of(line));
           }
         });
+  }
+
+  /** A status lists the alarms as this command does. The log has no reliable line for them. */
+  void onAlarms(NodeId node, List<String> alarms) {
+    offer(node, TroubleSign.RAISED_ALARM, etcdctl(node) + "alarm list", () -> alarms);
   }
 
   void onMetrics(EtcdMember member, String page, Map<MemberMetric, Double> values) {
