@@ -113,9 +113,28 @@ record ClusterChanges(EtcdPorts ports, MemberList list, Supplier<Optional<EtcdMe
                   Polling.pause(RETRY_MS);
                 }
               }
+              for (long waited = 0;
+                  waited < PATIENCE_MS && refusesAsLearner(learner);
+                  waited += RETRY_MS) {
+                Polling.pause(RETRY_MS);
+              }
               return learner;
             })
         .thenRun(() -> {});
+  }
+
+  /** A member refuses clients until it has applied its own promotion, a little after the leader. */
+  private static boolean refusesAsLearner(EtcdMember member) {
+    try {
+      return member
+          .api
+          .post("maintenance/status", Map.of(), ANSWER_MS)
+          .path("isLearner")
+          .asBoolean(false);
+    } catch (IOException e) {
+      LOG.debug("{} has not confirmed its promotion: {}", member.node, e.toString());
+      return false;
+    }
   }
 
   CompletableFuture<Void> remove(EtcdMember via, NodeId node) {

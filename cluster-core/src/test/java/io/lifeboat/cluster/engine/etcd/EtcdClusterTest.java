@@ -435,8 +435,9 @@ class EtcdClusterTest {
     carryOut(new OperatorCommand.RebuildNode(wiped));
 
     assertThat(audit().lost()).isZero();
+    long rebuilt = facts.lastSequence();
     carryOut(new OperatorCommand.CompareReplicas());
-    assertThat(facts.await(Fact.ReplicasAgree.class, agree -> true).nodes()).hasSize(3);
+    assertThat(facts.awaitAfter(rebuilt, Fact.ReplicasAgree.class, _ -> true).nodes()).hasSize(3);
   }
 
   @Test
