@@ -19,6 +19,7 @@ jobs:
       matrix:
         include:
           - { os: ubuntu-24.04, java: 25, command: ./lifeboat test }
+          - { os: ubuntu-24.04, java: 25, command: ./lifeboat test, etcd: v3.7.1 }
           - { os: macos-15, java: 25, command: ./lifeboat test }
           - { os: windows-2025, java: 25, command: .\lifeboat.cmd test }
           # The newest JDK, without the gates as in a user's first start: they depend on the compiler's internals.
@@ -32,11 +33,18 @@ jobs:
       # Without etcd, the tests of that engine are skipped.
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 shellcheck busybox etcd-server etcd-client prometheus strace
+      - if: matrix.etcd
+        uses: ./.github/actions/etcd-release
+        with: { version: "${{ matrix.etcd }}" }
       - run: ${{ matrix.command }}
       - run: ${{ matrix.command }} --rest
 
   slow-tests:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      # The distribution's etcd, and an official release.
+      matrix: { etcd: ["", v3.7.1] }
     runs-on: ubuntu-24.04
     timeout-minutes: 350
     steps:
@@ -44,6 +52,9 @@ jobs:
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 shellcheck busybox etcd-server etcd-client prometheus strace
+      - if: matrix.etcd
+        uses: ./.github/actions/etcd-release
+        with: { version: "${{ matrix.etcd }}" }
       - run: ./lifeboat test --all
 
   package:
