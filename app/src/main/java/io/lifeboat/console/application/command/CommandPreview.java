@@ -8,6 +8,8 @@ import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.fault.FaultDescription.Harm;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -101,7 +103,9 @@ final class CommandPreview {
             .max(Enum::compareTo)
             .orElse(QuorumChange.Effect.NONE);
     return switch (strongest) {
-      case NONE -> QuorumFormatter.describeUnchanged(forecast);
+      case NONE ->
+          QuorumFormatter.describeUnchanged(
+              forecast, commands.stream().anyMatch(CommandPreview::disturbs));
       case PAUSE -> Text.of(CommandMsg.PREVIEW_MEANWHILE, QuorumFormatter.describeLoss(forecast));
       // Without a leader, a node that has stopped responding stays marked even if it could vote.
       case BACK ->
@@ -116,6 +120,13 @@ final class CommandPreview {
               : QuorumFormatter.describePartition(forecast);
       case MEMBERS -> QuorumFormatter.describeVoters(forecast);
     };
+  }
+
+  private static boolean disturbs(Command command) {
+    return Faults.of(command)
+        .map(fault -> fault.described().harm())
+        .filter(harm -> harm == Harm.DISTURBS_NODES || harm == Harm.DISTURBS_LINKS)
+        .isPresent();
   }
 
   private static Text withRevert(Text what, List<Command> commands) {

@@ -46,9 +46,16 @@ final class QuorumFormatter {
         : Text.of(FactsMsg.QUORUM_HOLDS, count, forecast.quorum(), forecast.margin());
   }
 
-  /** "The quorum is not touched: 5 of 5, 3 needed, may lose 2." */
-  static Text describeUnchanged(QuorumForecast forecast) {
+  /**
+   * "The quorum does not change: 5 of 5, 3 needed, can lose 2 nodes."
+   *
+   * @param disturbs whether a node or link may become too slow to count, so no number is promised
+   */
+  static Text describeUnchanged(QuorumForecast forecast, boolean disturbs) {
     Text count = Text.of(FactsMsg.COUNT_NOW, forecast.available(), forecast.voters());
+    if (disturbs && forecast.margin() > 0) {
+      return Text.of(FactsMsg.QUORUM_SAME_DISTURBED, count, forecast.quorum());
+    }
     return Text.of(
         FactsMsg.QUORUM_SAME, count, forecast.quorum(), describeMargin(forecast.margin()));
   }
