@@ -55,9 +55,14 @@ public sealed interface NemesisCommand extends Command {
       numbers = Collections.unmodifiableMap(new TreeMap<>(numbers));
     }
 
-    /** 0 if it is missing. */
+    /** Throws if it is missing, which the cluster has ruled out for the described parameters. */
     public double decimal(String parameter) {
-      return numbers.getOrDefault(parameter, 0.0);
+      Double value = numbers.get(parameter);
+      if (value == null) {
+        throw new IllegalArgumentException(
+            "%s has no parameter %s, but %s".formatted(fault, parameter, numbers.keySet()));
+      }
+      return value;
     }
 
     public long whole(String parameter) {

@@ -142,7 +142,7 @@ public final class FaultContext {
         .nextLong();
   }
 
-  /** Injects another fault as a part of this one, unless that is refused. */
+  /** Injects another fault, unless that is refused. It is listed, and ends, on its own. */
   public CompletableFuture<Outcome> inject(NemesisCommand.Inject other) {
     return cluster.unlessRefused(other, () -> nemesis.inject(id, other));
   }

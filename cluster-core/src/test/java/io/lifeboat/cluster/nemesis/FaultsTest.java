@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.google.common.reflect.ClassPath;
 import io.lifeboat.cluster.command.AccessRole;
@@ -173,6 +174,16 @@ public class FaultsTest {
     assertThat(Refusals.of(command, notStarted).map(Outcome.Fail::reason))
         .contains(FailReason.WRONG_STATE);
     assertThat(Refusals.of(command, started)).isEmpty();
+  }
+
+  @Test
+  void mistypedParameterIsNotReadAsZero() {
+    var command = (NemesisCommand.InjectFault) new SampleFault().createUsual(N2, 0);
+
+    assertThat(command.whole("delayMs")).isEqualTo(20);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> command.whole("delay"))
+        .withMessage("sample-fault has no parameter delay, but [delayMs]");
   }
 
   @Test

@@ -44,7 +44,12 @@ public enum CommandKey {
 
   /** The key for a word such as "slow-disk", or for the name of a constant. */
   public CommandMsg of(String word) {
-    return CommandMsg.valueOf(constantOf(word));
+    return find(word)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "commands.properties lacks the key "
+                        + constantOf(word).toLowerCase(Locale.ROOT).replace('_', '-')));
   }
 
   Optional<CommandMsg> find(String word) {

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.side.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
@@ -134,6 +135,13 @@ class DescribedCommandsTest {
 
   static Stream<Named<FaultDescription>> faults() {
     return Faults.ALL.stream().map(fault -> Named.of(fault.word(), fault.described()));
+  }
+
+  @Test
+  void missingTextIsNamedWithItsFile() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> CommandKey.DO.of("my-fault"))
+        .withMessage("commands.properties lacks the key do-my-fault");
   }
 
   @Test
