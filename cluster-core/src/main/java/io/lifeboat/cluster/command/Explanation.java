@@ -56,6 +56,9 @@ public enum Explanation implements Template {
       "an upgrade needs a second etcd that is one minor version newer; start Lifeboat with"
           + " --new-etcd PATH"),
   ETCD_NOT_NEXT_VERSION("an upgrade from etcd {0} needs a version {1}, but --new-etcd names {2}"),
+  ETCD_OR_FROM_OLDER(
+      "{0}. Or start from an older one: with only --etcd PATH of an etcd {1}, you upgrade to the"
+          + " installed {2}"),
   ETCD_BAD_PROGRAM("--program takes old or new, not “{0}”"),
   ETCD_ONLY_HERE("etcd runs only on this machine, not on other hosts"),
   ETCD_NO_PORTS("no free ports were found for etcd on 127.0.0.1"),

@@ -572,6 +572,14 @@ public sealed interface Fact {
   @JsonTypeName("maintenance-observed")
   record MaintenanceObserved(NodeId node, Maintenance work) implements Fact {}
 
+  /**
+   * The files of the snapshots that members have sent to clients were looked for.
+   *
+   * @param restorable whether one of them was found, with the right checksum
+   */
+  @JsonTypeName("snapshots-checked")
+  record SnapshotsChecked(boolean restorable) implements Fact {}
+
   /** The lines that this command for a POSIX shell prints at this moment. */
   @JsonTypeName("output-sampled")
   record OutputSampled(NodeId node, TroubleSign sign, String command, List<String> lines)
@@ -625,6 +633,14 @@ public sealed interface Fact {
    */
   @JsonTypeName("history-resumed")
   record HistoryResumed(long lostWrites) implements Fact {}
+
+  /**
+   * The cluster of the last {@link HistoryRestarted} uses revisions again that clients have seen.
+   *
+   * @param from the highest revision that a member of an earlier cluster has reported
+   */
+  @JsonTypeName("revision-set-back")
+  record RevisionSetBack(long from, long to) implements Fact {}
 
   // Membership
 

@@ -227,6 +227,8 @@ public final class FailoverTracker {
           Fact.BackupRestored _,
           Fact.QuorumRecovered _,
           Fact.HistoryResumed _,
+          Fact.RevisionSetBack _,
+          Fact.SnapshotsChecked _,
           Fact.SpaceAlarm _,
           Fact.StoreAlarm _,
           Fact.KeysDeleted _,

@@ -243,6 +243,8 @@ public final class SampleFacts {
             null,
             Phrase.EMPTY,
             "flood"));
+    facts.add(new Fact.RevisionSetBack(203, 3));
+    facts.add(new Fact.SnapshotsChecked(false));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

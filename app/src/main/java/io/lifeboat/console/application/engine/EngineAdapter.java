@@ -80,6 +80,21 @@ public interface EngineAdapter {
     return lines;
   }
 
+  /** Whether its tools can keep a restore from setting the revision back. */
+  default boolean canBumpRevision(ConsoleState state) {
+    return false;
+  }
+
+  /** What is left to do for the clients after the last restart of the history. */
+  default List<Text> restoreAdvice(ConsoleState state) {
+    return List.of();
+  }
+
+  /** What holds for an upgrade from the version with which the cluster started. */
+  default List<Text> upgradeAdvice(ConsoleState state) {
+    return List.of();
+  }
+
   /**
    * Answers one of the engine's own commands for a terminal; empty if the request is none.
    *

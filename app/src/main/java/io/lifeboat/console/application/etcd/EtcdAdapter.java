@@ -9,13 +9,13 @@ import io.lifeboat.console.application.engine.ShellEnvironment;
 import io.lifeboat.console.application.engine.TerminalStep;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -115,16 +115,32 @@ public final class EtcdAdapter implements EngineAdapter {
 
   @Override
   public List<String> forInstalledVersion(List<String> lines, ConsoleState state) {
-    return EtcdEnvironment.of(state)
-        .map(
-            environment ->
-                environment.withCredentials(
-                    EtcdctlCommands.forVersion(
-                        lines,
-                        Objects.requireNonNullElse(
-                            state.run().deployment().external().clusterVersion(),
-                            environment.setUp().version()))))
-        .orElse(lines);
+    List<String> fitted =
+        EtcdVersion.running(external(state))
+            .map(version -> EtcdctlCommands.forVersion(lines, version))
+            .orElse(lines);
+    return EtcdEnvironment.of(state).map(each -> each.withCredentials(fitted)).orElse(fitted);
+  }
+
+  @Override
+  public boolean canBumpRevision(ConsoleState state) {
+    return EtcdVersion.running(external(state)).filter(EtcdVersion::canBumpRevision).isPresent();
+  }
+
+  @Override
+  public List<Text> restoreAdvice(ConsoleState state) {
+    return external(state).setBack() == null
+        ? List.of()
+        : List.of(Text.of(EtcdMsg.WENT_BACK), Text.of(EtcdMsg.RESTART_WATCHERS));
+  }
+
+  @Override
+  public List<Text> upgradeAdvice(ConsoleState state) {
+    return EtcdVersion.atStart(external(state)).map(EtcdVersion::upgradeAdvice).orElse(List.of());
+  }
+
+  private static ExternalState external(ConsoleState state) {
+    return state.run().deployment().external();
   }
 
   @Override

@@ -238,15 +238,12 @@ record EtcdctlCommands(ConsoleState state) {
     return lines;
   }
 
-  /**
-   * Version 3.5 moved the commands that work on files to etcdutl, and 3.6 has them only there. The
-   * flags that keep a restored revision from going back are missing in the distributions' 3.4.
-   */
-  static List<String> forVersion(List<String> lines, String version) {
-    boolean hasEtcdutl = !version.startsWith("3.4.");
+  /** Version 3.5 moved the commands that work on files to etcdutl, and 3.6 has them only there. */
+  static List<String> forVersion(List<String> lines, EtcdVersion version) {
+    String program = version.hasEtcdutl() ? "etcdutl" : "etcdctl";
     return lines.stream()
-        .map(line -> OFFLINE_COMMAND.matcher(line).replaceAll(hasEtcdutl ? "etcdutl" : "etcdctl"))
-        .map(line -> hasEtcdutl ? line : line.replaceAll(REVISION_FLAGS, ""))
+        .map(line -> OFFLINE_COMMAND.matcher(line).replaceAll(program))
+        .map(line -> version.canBumpRevision() ? line : line.replaceAll(REVISION_FLAGS, ""))
         .toList();
   }
 

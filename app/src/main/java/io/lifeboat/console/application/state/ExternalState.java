@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys those under {@link Fact.KeysObserved#PREFIX}
  * @param alarms those that are raised, apart from the lack of space
  * @param origin what the cluster continued from when its history last restarted, or null
+ * @param setBack null unless the revision went back at that restart
  */
 public record ExternalState(
     Fact.@Nullable MembersSetUp setUp,
@@ -28,6 +29,7 @@ public record ExternalState(
     boolean isOutOfSpace,
     List<Fact.StoreAlarm> alarms,
     @Nullable HistoryOrigin origin,
+    Fact.@Nullable RevisionSetBack setBack,
     Map<NodeId, Map<MemberMetric, Double>> metrics,
     Fact.VersionsObserved versions) {
   public static final ExternalState NONE =
@@ -37,6 +39,7 @@ public record ExternalState(
           false,
           List.of(),
           null,
+          null,
           Map.of(),
           new Fact.VersionsObserved(Map.of(), null));
 
@@ -44,19 +47,24 @@ public record ExternalState(
   public ExternalState next(Fact fact) {
     return switch (fact) {
       case Fact.MembersSetUp f ->
-          new ExternalState(f, keys, isOutOfSpace, alarms, origin, metrics, versions);
+          new ExternalState(f, keys, isOutOfSpace, alarms, origin, setBack, metrics, versions);
       case Fact.KeysObserved f ->
-          new ExternalState(setUp, f.values(), isOutOfSpace, alarms, origin, metrics, versions);
+          new ExternalState(
+              setUp, f.values(), isOutOfSpace, alarms, origin, setBack, metrics, versions);
       case Fact.SpaceAlarm f ->
-          new ExternalState(setUp, keys, f.raised(), alarms, origin, metrics, versions);
+          new ExternalState(setUp, keys, f.raised(), alarms, origin, setBack, metrics, versions);
       case Fact.StoreAlarm f ->
-          new ExternalState(setUp, keys, isOutOfSpace, alarmsAfter(f), origin, metrics, versions);
+          new ExternalState(
+              setUp, keys, isOutOfSpace, alarmsAfter(f), origin, setBack, metrics, versions);
       case Fact.HistoryRestarted f ->
-          new ExternalState(setUp, keys, isOutOfSpace, alarms, f.origin(), metrics, versions);
+          new ExternalState(setUp, keys, isOutOfSpace, alarms, f.origin(), null, metrics, versions);
+      case Fact.RevisionSetBack f ->
+          new ExternalState(setUp, keys, isOutOfSpace, alarms, origin, f, metrics, versions);
       case Fact.MetricsScraped f ->
-          new ExternalState(setUp, keys, isOutOfSpace, alarms, origin, f.members(), versions);
+          new ExternalState(
+              setUp, keys, isOutOfSpace, alarms, origin, setBack, f.members(), versions);
       case Fact.VersionsObserved f ->
-          new ExternalState(setUp, keys, isOutOfSpace, alarms, origin, metrics, f);
+          new ExternalState(setUp, keys, isOutOfSpace, alarms, origin, setBack, metrics, f);
       default -> this;
     };
   }

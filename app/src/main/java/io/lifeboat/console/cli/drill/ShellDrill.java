@@ -12,6 +12,7 @@ import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.TerminalMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
+import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
@@ -113,6 +114,7 @@ final class ShellDrill {
             .withVariable(
                 TerminalClient.CONSOLE_VARIABLE, String.valueOf(ProcessHandle.current().pid()))
             .withVariable(Language.VARIABLE, messages.language().tag());
+    DrillFormatter.upgradeAdvice(choice.drill(), state).forEach(this::print);
     printHeader(drill.session().status(), pager, environment);
     String mark =
         messages.get(choice.drill().isOnCall() ? ShellMsg.PROMPT_ON_CALL : ShellMsg.PROMPT_DRILL);

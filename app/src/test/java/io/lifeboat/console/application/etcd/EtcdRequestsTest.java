@@ -174,10 +174,17 @@ class EtcdRequestsTest {
     List<String> current = List.of("etcdctl snapshot save f", "etcdutl snapshot restore f");
     List<String> bumped = List.of("etcdutl snapshot restore f --bump-revision 9 --mark-compacted");
 
-    assertThat(EtcdctlCommands.forVersion(bumped, "3.7.1")).isEqualTo(bumped);
-    assertThat(EtcdctlCommands.forVersion(bumped, "3.4.23")).containsExactly(old.getLast());
-    assertThat(EtcdctlCommands.forVersion(old, "3.6.14")).isEqualTo(current);
-    assertThat(EtcdctlCommands.forVersion(current, "3.4.23")).isEqualTo(old);
+    assertThat(forVersion(bumped, "3.7.1")).isEqualTo(bumped);
+    assertThat(forVersion(bumped, "3.5.9")).containsExactly(current.getLast());
+    assertThat(forVersion(bumped, "3.4.27"))
+        .containsExactly("etcdctl snapshot restore f --bump-revision 9 --mark-compacted");
+    assertThat(forVersion(bumped, "3.4.23")).containsExactly(old.getLast());
+    assertThat(forVersion(old, "3.6.14")).isEqualTo(current);
+    assertThat(forVersion(current, "3.4.23")).isEqualTo(old);
+  }
+
+  private static List<String> forVersion(List<String> lines, String version) {
+    return EtcdctlCommands.forVersion(lines, EtcdVersion.parse(version).orElseThrow());
   }
 
   @Test

@@ -132,6 +132,9 @@ class EtcdRestoreTest {
     long lost = stopAll() - early;
     restoreAll("early.db" + bump);
     assertHealthyWithLoss(lost);
+    assertThat(new EtcdAdapter().canBumpRevision(etcd.state())).isEqualTo(!bump.isEmpty());
+    assertThat(etcd.state().run().deployment().external().setBack() == null)
+        .isEqualTo(!bump.isEmpty());
 
     long second = save("second.db");
     lost += stopAll() - second;
@@ -142,6 +145,7 @@ class EtcdRestoreTest {
     lost = stopAll() - late;
     restoreAll("late.db");
     assertHealthyWithLoss(lost);
+    assertThat(etcd.state().run().deployment().external().setBack()).isNotNull();
   }
 
   @Test

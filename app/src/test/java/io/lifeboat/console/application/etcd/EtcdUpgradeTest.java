@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.checker.WriteAudit;
@@ -17,6 +18,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -57,10 +59,19 @@ class EtcdUpgradeTest {
     return askVersion(node, etcd);
   }
 
+  private static void awaitStorageVersion(NodeId node, String version, EtcdTerminal etcd) {
+    String ask =
+        "curl -s --noproxy 127.0.0.1 --cacert \"$CACERT\" --cert \"$CERT\" --key \"$KEY\""
+            + " $N%d_CLIENT/version".formatted(node.number());
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> etcd.type(ask).contains("\"storage\":\"" + version));
+  }
+
   /** With TLS, because its flags differ between the versions. */
   @Test
   @Tag("slow")
-  void rollingUpgradeLosesNoWriteAndHasNoWayBackOnceComplete() throws Exception {
+  void rollingUpgradeAndDowngradeLoseNoWrite() throws Exception {
     String path = System.getProperty("etcd.new", "");
     assumeTrue(!path.isEmpty(), "-Detcd.new=PATH names no newer etcd");
     System.setProperty(EngineKind.NEW_ETCD_PATH, path);
@@ -91,12 +102,27 @@ class EtcdUpgradeTest {
       EtcdTerminal.Result back =
           etcd.attempt("lifeboat member stop n2; lifeboat member start n2 --program old");
       assertThat(back.code()).as(back.output()).isEqualTo(1);
-      assertThat(back.output()).contains("etcd exited", "downgrade");
+      assertThat(back.output())
+          .contains("etcd exited")
+          .containsAnyOf("downgrade", "is not supported");
       etcd.type("lifeboat member start n2 --program new");
       assertThat(etcd.type("lifeboat status")).contains("Cluster version: " + after);
 
       etcd.carryOut(new OperatorCommand.ReplaceNode(N3, NodeId.of(4)));
       assertThat(askVersion(NodeId.of(4), etcd)).isEqualTo(newer);
+
+      if (!old.startsWith("3.4.")) {
+        etcd.type(
+            "ETCDCTL_ENDPOINTS=$N1_CLIENT '%s' downgrade enable %s"
+                .formatted(
+                    EtcdEnvironment.toolFolders(path, null, "").getFirst().resolve("etcdctl"),
+                    old.substring(0, old.lastIndexOf('.'))));
+        etcd.awaitState(state -> before.equals(external(state).clusterVersion()));
+        for (NodeId node : List.of(N1, N2, NodeId.of(4))) {
+          awaitStorageVersion(node, before, etcd);
+          assertThat(restart(node, "--program old", etcd)).isEqualTo(old);
+        }
+      }
 
       etcd.carryOut(new OperatorCommand.SetWorkload(etcd.state().workload().withEnabled(false)));
       assertThat(etcd.cluster.auditWrites().toCompletableFuture().join())

@@ -24,6 +24,7 @@ import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,6 +56,7 @@ final class EtcdCluster implements ExternalCluster {
   final ClusterChanges changes;
   final OutputSampler outputs;
   final ObservedVersions versions;
+  final SavedSnapshots saved;
   private final ExternalSetup setup;
   private final MemberPrograms programs;
   private final @Nullable ClientTls tls;
@@ -69,6 +72,8 @@ final class EtcdCluster implements ExternalCluster {
   private final StoreAlarms alarms;
   private final AtomicBoolean awaitsResumption = new AtomicBoolean();
   private final Object resuming = new Object();
+  private final AtomicLong highestRevision = new AtomicLong();
+  private volatile long revisionBeforeRestart;
 
   /** Identifies the pending request, so that the end of an earlier disarm cannot clear it. */
   private final AtomicReference<@Nullable Object> disarmRequest = new AtomicReference<>();
@@ -82,6 +87,11 @@ final class EtcdCluster implements ExternalCluster {
     boolean hasTls = setup.config().tolerance().isSecure();
     this.outputs = new OutputSampler(setup.facts(), hasTls);
     this.versions = new ObservedVersions(setup.facts());
+    this.saved =
+        new SavedSnapshots(
+            setup.data().root(),
+            Path.of(""),
+            fact -> setup.facts().offer(FactRecord.CONDUCTOR, fact));
     this.tls = hasTls ? new ClientTls(setup.data().root(), outputs) : null;
     this.ports = EtcdPorts.claim(setup.data().root(), hasTls);
     this.list = new MemberList(ports, setup.members(), this::reportSettings);
@@ -112,6 +122,7 @@ final class EtcdCluster implements ExternalCluster {
     repeat(SAMPLE_MS, hashes::sample);
     repeat(SAMPLE_MS, () -> readKeys(false));
     repeat(SAMPLE_MS, this::disarmIfDue);
+    repeat(SAMPLE_MS, saved::check);
     repeat(MetricsScraper.PAUSE_MS, this::sampleFiles);
     repeat(MetricsScraper.PAUSE_MS, new MetricsScraper(this, setup.facts(), tls)::scrapeAll);
     reportSettings();
@@ -200,6 +211,10 @@ final class EtcdCluster implements ExternalCluster {
     }
   }
 
+  void onRevision(long revision) {
+    highestRevision.accumulateAndGet(revision, Math::max);
+  }
+
   void onLeadersStatus(NodeId leader, MemberStatus status) {
     List<String> listed = status.alarms();
     if (listed == null || status.appliedTerm() < list.highestLeaderTerm()) {
@@ -212,8 +227,10 @@ final class EtcdCluster implements ExternalCluster {
   /**
    * Reports what a new history starts with. Call this before a leader is marked as ready. The
    * store's revision does not show what was kept, because a restore may raise it.
+   *
+   * @param revision 0 if the leader does not show it
    */
-  void resumeHistory(EtcdMember leader) throws IOException {
+  void resumeHistory(EtcdMember leader, long revision) throws IOException {
     synchronized (resuming) {
       if (!awaitsResumption.get()) {
         return;
@@ -235,6 +252,11 @@ final class EtcdCluster implements ExternalCluster {
         }
       }
       awaitsResumption.set(false);
+      if (revision > 0 && revision < revisionBeforeRestart) {
+        setup
+            .facts()
+            .offer(FactRecord.CONDUCTOR, new Fact.RevisionSetBack(revisionBeforeRestart, revision));
+      }
       auditor.written().resume(found);
       found.keySet().retainAll(asked);
       historyListener.onResumed(leader.node, found);
@@ -389,6 +411,7 @@ final class EtcdCluster implements ExternalCluster {
     if (origin.isPresent()) {
       list.restart();
       keys.restart();
+      revisionBeforeRestart = highestRevision.get();
       awaitsResumption.set(true);
       Objects.requireNonNull(listener).onRestarted();
       setup

@@ -98,17 +98,15 @@ public final class EtcdEngine implements ExternalEngine {
 
   @Override
   public Optional<Phrase> upgradeObstacle() {
-    String newer = System.getProperty(EngineKind.NEW_ETCD_PATH);
-    if (newer == null) {
-      return Optional.of(Explanation.ETCD_NO_NEW_PROGRAM.of());
-    }
+    String newer = System.getProperty(EngineKind.NEW_ETCD_PATH, "");
     return obstacles.computeIfAbsent(
         List.of(System.getProperty(EngineKind.ETCD_PATH, ""), newer),
         _ -> {
           try {
             return MemberPrograms.find().upgradeObstacle();
           } catch (IOException e) {
-            return Optional.of(Phrase.of(e));
+            return Optional.of(
+                newer.isEmpty() ? Explanation.ETCD_NO_NEW_PROGRAM.of() : Phrase.of(e));
           }
         });
   }

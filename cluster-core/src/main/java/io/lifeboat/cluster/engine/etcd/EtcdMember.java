@@ -88,7 +88,11 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
         new MemberMonitor(
             node, setup.facts(), setup.leaders(), cluster.list, setup.config().heartbeatMs());
     MemberLog log =
-        new MemberLog(setup.directory().resolveSibling(node + ".log"), monitor, this::askForList);
+        new MemberLog(
+            setup.directory().resolveSibling(node + ".log"),
+            monitor,
+            cluster.saved,
+            this::askForList);
     this.process =
         launcher.launch(
             node.value(),
@@ -197,6 +201,7 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
     MemberStatus status = askStatus();
     if (status != null) {
       settled.complete(null);
+      cluster.onRevision(status.revision());
     }
     boolean leads = status != null && monitor.onStatus(status, changes);
     if (status != null && leads) {
@@ -211,7 +216,7 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
       cluster.versions.onAnswer(node, version, leads, cluster.list.nodes());
     }
     if (status != null && leads) {
-      cluster.resumeHistory(this);
+      cluster.resumeHistory(this, status.revision());
       monitor.markReady(status);
     }
     monitor.reportLevels();
@@ -366,6 +371,7 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
   private void disconnect() {
     if (!ended) {
       isDismissed = true;
+      cluster.saved.check(); // a drill asks what there was at this moment
     }
     end();
   }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 record EtcdProgram(Path path, String version) {
   private static final Pattern VERSION =
       Pattern.compile("etcd Version: (3\\.(\\d{1,3})\\.[\\w.+-]{1,30})");
-  private static final int OLDEST_MINOR = 4;
+  static final int OLDEST_MINOR = 4;
   private static final int MAX_OUTPUT_BYTES = 4_096;
   private static final long ANSWER_SECONDS = 20;
 
@@ -113,6 +113,10 @@ record EtcdProgram(Path path, String version) {
 
   int minor() {
     return minor(version);
+  }
+
+  boolean follows(EtcdProgram older) {
+    return minor() == older.minor() + 1;
   }
 
   static int minor(String version) {

@@ -37,15 +37,17 @@ final class MemberLog {
 
   private final Path file;
   private final MemberMonitor monitor;
+  private final SavedSnapshots saved;
   private final Runnable onChange;
   private volatile @Nullable String failure;
 
   /**
    * @param onChange called when the member's status or its list of members may have changed
    */
-  MemberLog(Path file, MemberMonitor monitor, Runnable onChange) {
+  MemberLog(Path file, MemberMonitor monitor, SavedSnapshots saved, Runnable onChange) {
     this.file = file;
     this.monitor = monitor;
+    this.saved = saved;
     this.onChange = onChange;
   }
 
@@ -67,6 +69,7 @@ final class MemberLog {
       monitor.onMaintenance(Maintenance.DEFRAGMENTATION);
     } else if (line.contains("\"msg\":\"successfully sent database snapshot to client\"")) {
       monitor.onMaintenance(Maintenance.SNAPSHOT);
+      saved.onSent();
     } else if (line.contains(" leader ") || line.contains(" member\"")) {
       onChange.run();
     }

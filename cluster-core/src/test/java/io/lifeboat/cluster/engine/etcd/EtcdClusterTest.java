@@ -39,6 +39,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,6 +154,10 @@ class EtcdClusterTest {
     assertThat(etcdctl(other, "defrag")).isTrue();
     assertThat(etcdctl(other, "snapshot", "save", folder.resolve("db").toString())).isTrue();
     facts.await(Fact.MaintenanceObserved.class, f -> f.work() == Maintenance.SNAPSHOT);
+    facts.await(Fact.SnapshotsChecked.class, f -> !f.restorable());
+    String data = facts.all(Fact.MembersSetUp.class).getLast().directory();
+    Files.move(folder.resolve("db"), Path.of(data, "db"));
+    facts.await(Fact.SnapshotsChecked.class, Fact.SnapshotsChecked::restorable);
     carryOut(new OperatorCommand.StopNode(other));
 
     assertThat(facts.all(Fact.MaintenanceObserved.class))

@@ -123,6 +123,15 @@ final class EtcdEvents {
     return events;
   }
 
+  static EventText revisionSetBack(Fact.RevisionSetBack f) {
+    return EventText.of(
+        ClusterEvent.Category.STATE,
+        ClusterEvent.Severity.NOTICE,
+        Text.of(EtcdMsg.REVISION_SET_BACK, String.valueOf(f.from()), String.valueOf(f.to())),
+        Text.of(EtcdMsg.RESTART_WATCHERS),
+        List.of());
+  }
+
   static EventText historyRestarted(Fact.HistoryRestarted f) {
     return EventText.process(
         f.node(),

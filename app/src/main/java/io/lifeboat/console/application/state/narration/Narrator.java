@@ -78,6 +78,7 @@ public final class Narrator {
       case Fact.Level _,
           Fact.ElectionTimer _,
           Fact.OutputSampled _,
+          Fact.SnapshotsChecked _,
           Fact.OperationHistory _,
           Fact.OperationsJudged _ ->
           null;
@@ -135,6 +136,7 @@ public final class Narrator {
       case Fact.StoreDiscarded f -> EtcdEvents.storeDiscarded(f);
       case Fact.MaintenanceObserved f -> EtcdEvents.maintenance(f);
       case Fact.HistoryRestarted f -> EtcdEvents.historyRestarted(f);
+      case Fact.RevisionSetBack f -> EtcdEvents.revisionSetBack(f);
       case Fact.HistoryResumed f -> DetectionEvents.historyResumed(f);
       case Fact.DiskSpace f -> ProcessEvents.diskSpaceChanged(context, f);
       case Fact.VoteRefused f -> VoteEvents.describeGuardRejection(context, f);

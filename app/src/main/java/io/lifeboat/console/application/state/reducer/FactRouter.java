@@ -82,6 +82,7 @@ record FactRouter(StateBuilder builder) {
           Fact.KeysObserved _,
           Fact.MetricsScraped _,
           Fact.VersionsObserved _,
+          Fact.RevisionSetBack _,
           Fact.SpaceAlarm _,
           Fact.StoreAlarm _ ->
           onExternalFact(record.fact());
@@ -161,7 +162,7 @@ record FactRouter(StateBuilder builder) {
           builder.detection = DetectionReducer.onBackupsListed(builder.detection, f);
       case Fact.BackupsCounted f ->
           builder.detection = DetectionReducer.onBackupsCounted(builder.detection, f);
-      case Fact.BackupRestored _, Fact.HistoryResumed _ -> {}
+      case Fact.BackupRestored _, Fact.HistoryResumed _, Fact.SnapshotsChecked _ -> {}
       case Fact.CommandRequested f -> onCommandRequested(f);
       case Fact.CommandCompleted f ->
           builder.commands =

@@ -157,17 +157,20 @@ final class RandomEtcdTrainee {
         THREE.stream()
             .map(each -> each + "=" + etcdctl.member(each).peerUrl())
             .collect(Collectors.joining(","));
-    var _ =
-        etcdctl
-            .runOffline(
+    List<String> words =
+        new ArrayList<>(
+            List.of(
                 "snapshot",
                 "restore",
                 snapshot,
                 "--name=" + node,
                 "--data-dir=" + Path.of(etcdctl.setUp().directory(), node + "-restored"),
                 "--initial-cluster=" + peers,
-                "--initial-advertise-peer-urls=" + etcdctl.member(node).peerUrl())
-            .orElseThrow();
+                "--initial-advertise-peer-urls=" + etcdctl.member(node).peerUrl()));
+    if (etcdctl.runOffline("snapshot", "restore", "--help").orElseThrow().contains("--bump-")) {
+      words.addAll(List.of("--bump-revision=1000000000", "--mark-compacted"));
+    }
+    var _ = etcdctl.runOffline(words.toArray(String[]::new)).orElseThrow();
     planStart(node, "--data-dir=" + node + "-restored");
   }
 

@@ -55,10 +55,12 @@ final class TerminalPlay {
       done
       all put drill/corrupt $bad
       }
+      can_bump() { etcdutl snapshot restore --help | grep -q bump-revision; }
       restore() {
+      if can_bump; then bump="--bump-revision 1000000000 --mark-compacted"; fi
       eval "peer=\\$N$1_PEER"
       etcdutl snapshot restore $2 --name n$1 --data-dir "$LIFEBOAT_DATA/n$1-r" \\
-        --initial-cluster $LIFEBOAT_CLUSTER --initial-advertise-peer-urls $peer
+        --initial-cluster $LIFEBOAT_CLUSTER --initial-advertise-peer-urls $peer $bump
       lifeboat member start n$1 --data-dir n$1-r
       }
       """;

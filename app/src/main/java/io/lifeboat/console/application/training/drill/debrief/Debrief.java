@@ -58,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  * @param account the same in sentences; empty without requests
  * @param observed the changes that were seen in a cluster with its own tools
  * @param solution the drill's solution, for the version of those tools that ran
+ * @param advice what the drill's rule means for that version, and for this play
  */
 public record Debrief(
     Drill drill,
@@ -73,7 +74,8 @@ public record Debrief(
     List<TaskState> tasks,
     List<Effect> effects,
     List<Text> observed,
-    List<String> solution) {
+    List<String> solution,
+    List<Text> advice) {
 
   /** The maximum number of consequences shown for an action. */
   private static final long ONE_CLICK_MICROS = 100_000;
@@ -93,6 +95,7 @@ public record Debrief(
     effects = List.copyOf(effects);
     observed = List.copyOf(observed);
     solution = List.copyOf(solution);
+    advice = List.copyOf(advice);
   }
 
   /** An event that the trainee saw, or an action. */
@@ -174,7 +177,15 @@ public record Debrief(
             .map(change -> describe(change, progress))
             .toList(),
         EngineAdapters.of(reducer.actualState())
-            .forInstalledVersion(progress.drill().solution(), reducer.actualState()));
+            .forInstalledVersion(progress.drill().solution(), reducer.actualState()),
+        advice(progress.drill(), reducer.actualState()));
+  }
+
+  private static List<Text> advice(Drill drill, ConsoleState state) {
+    return Stream.concat(
+            DrillFormatter.upgradeAdvice(drill, state).stream(),
+            EngineAdapters.of(state).restoreAdvice(state).stream())
+        .toList();
   }
 
   /** Requests that wait through a stall are served in the end, so their share hides it. */

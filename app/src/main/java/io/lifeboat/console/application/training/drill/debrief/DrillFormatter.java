@@ -1,6 +1,8 @@
 package io.lifeboat.console.application.training.drill.debrief;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
@@ -9,6 +11,7 @@ import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.file.Change;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.file.RequestGroup;
@@ -226,5 +229,10 @@ public final class DrillFormatter {
   /** A short name of a command with its nodes, and with the person who submitted it. */
   public static Text action(TraineeAction action) {
     return LogbookEvents.withName(action.name(), ScoreCalculator.name(action));
+  }
+
+  /** What holds for the versions in play; nothing unless the drill is an upgrade. */
+  public static List<Text> upgradeAdvice(Drill drill, ConsoleState state) {
+    return drill.plans(Change.UPGRADE) ? EngineAdapters.of(state).upgradeAdvice(state) : List.of();
   }
 }

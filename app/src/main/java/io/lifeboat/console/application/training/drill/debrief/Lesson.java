@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.debrief;
 
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
@@ -48,7 +49,10 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
                     new Lesson(Kind.DONE, Text.of(DrillMsg.LESSON_DONE), words(task.task().met())));
     Lesson rule =
         new Lesson(
-            Kind.RULE, Text.of(DrillMsg.DEBRIEF_RULE), words(debrief.drill().rule().words()));
+            Kind.RULE,
+            Text.of(DrillMsg.DEBRIEF_RULE),
+            words(debrief.drill().rule().words())
+                .andThen(first -> debrief.advice().stream().reduce(first, Wording::joinSentences)));
     Stream<Lesson> missed = Stream.concat(unmet, costly);
     return Stream.concat(Stream.concat(missed, done).limit(BEFORE_THE_RULE), Stream.of(rule))
         .toList();

@@ -21,6 +21,8 @@ import io.lifeboat.console.application.command.ScenarioCompatibility;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
@@ -526,7 +528,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         seed,
         drill.grade(),
         shown == Phase.OVER && !drill.isOnCall() ? drill.title() : drill.titleWhilePlayed(),
-        drill.story(),
+        story(due.traineeState()),
         drill.limits().timeMs(),
         drill.passPercent(),
         shown,
@@ -550,6 +552,14 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         progress == null ? null : progress.end(),
         score == null ? 0 : score.points(),
         shown == Phase.OVER ? score : null);
+  }
+
+  private BilingualText story(ConsoleState state) {
+    List<Text> advice = DrillFormatter.upgradeAdvice(drill, state);
+    Text story = Text.of(DrillMsg.TASK_LINE, drill.story());
+    return advice.isEmpty()
+        ? drill.story()
+        : BilingualText.of(advice.stream().reduce(story, Wording::joinSentences));
   }
 
   private Checklist visibleChecklist(DrillReducer due, DrillProgress progress, Phase shown) {

@@ -87,7 +87,7 @@ public record ChangeProgress(
         baseline != null && fact instanceof Fact.NodeStarted f ? started.plus(f.node()) : started,
         step == null ? taken : taken.plus(step.node),
         nextAskedLeader(transition),
-        hasBackup || isBackup(fact),
+        fact instanceof Fact.SnapshotsChecked f ? f.restorable() : hasBackup || isBackup(fact),
         tookLeaderEarly || (step != null && isLeaderEarly(step.node, was, transition.before())),
         beganWithoutBackup || (takesWorker && !hasBackup),
         unsafeStep == null && step != null ? ChangeCheck.judge(step, was) : unsafeStep);
@@ -109,6 +109,7 @@ public record ChangeProgress(
     return CommandNames.targets(request.command()).getFirst().equals(leader) ? leader : null;
   }
 
+  /** A snapshot that was sent counts until its file is checked, which old recordings never do. */
   private static boolean isBackup(Fact fact) {
     return fact instanceof Fact.BackupWritten
         || (fact instanceof Fact.MaintenanceObserved f && f.work() == Maintenance.SNAPSHOT);

@@ -3,8 +3,11 @@ package io.lifeboat.console.application.training.drill.score;
 import io.lifeboat.cluster.checker.linearizability.HistoryConflict;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
@@ -90,7 +93,21 @@ final class DataCheck {
     }
     return progress.data().values().isRolledBackNeedlessly()
         ? Optional.of(Finding.open(ChecklistMsg.ROLLED_BACK))
-        : Gambles.find(progress);
+        : Gambles.find(progress).or(() -> findSetBack(progress.left().state()));
+  }
+
+  /** Only a restore can raise the revision, and another one can still do that. */
+  private static Optional<Finding> findSetBack(ConsoleState state) {
+    ExternalState store = state.run().deployment().external();
+    return Optional.ofNullable(store.setBack())
+        .filter(_ -> store.origin() == HistoryOrigin.SNAPSHOT)
+        .filter(_ -> EngineAdapters.of(state).canBumpRevision(state))
+        .map(
+            back ->
+                Finding.open(
+                    ChecklistMsg.REVISION_SET_BACK,
+                    String.valueOf(back.from()),
+                    String.valueOf(back.to())));
   }
 
   /**

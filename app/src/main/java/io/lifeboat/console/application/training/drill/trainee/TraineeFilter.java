@@ -211,6 +211,8 @@ public record TraineeFilter(
           Fact.QuorumRecovered _,
           Fact.HistoryRestarted _,
           Fact.HistoryResumed _,
+          Fact.RevisionSetBack _,
+          Fact.SnapshotsChecked _,
           Fact.SpaceAlarm _,
           Fact.StoreAlarm _,
           Fact.MembersSetUp _,

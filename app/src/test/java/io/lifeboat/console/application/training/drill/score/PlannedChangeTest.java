@@ -251,6 +251,20 @@ class PlannedChangeTest {
   }
 
   @Test
+  void snapshotMustBeRestorableAtEachStep() {
+    Fact sent = new Fact.MaintenanceObserved(NodeId.of(1), Maintenance.SNAPSHOT);
+    Fact found = new Fact.SnapshotsChecked(true);
+    Fact missing = new Fact.SnapshotsChecked(false);
+    DrillRun deleted = opened("etcd-upgrade").tell(sent).tell(missing);
+    DrillRun deletedLater = restart(opened("etcd-upgrade").tell(sent).tell(found), 2).tell(missing);
+    DrillRun putBack = opened("etcd-upgrade").tell(sent).tell(missing).tell(found);
+
+    assertThat(pointsOf(stop(deleted, 3).end(DrillEnd.FINISHED), "snapshot")).isZero();
+    assertThat(pointsOf(stop(deletedLater, 3).end(DrillEnd.FINISHED), "snapshot")).isZero();
+    assertThat(pointsOf(stop(putBack, 3).end(DrillEnd.FINISHED), "snapshot")).isPositive();
+  }
+
+  @Test
   void defragmentingIsAStep() {
     DrillRun run =
         withN3Behind(begun("etcd-defragment"))
