@@ -317,6 +317,33 @@ class EtcdDrillsPlayedTest {
   }
 
   @Test
+  @Tag("exclusive")
+  void plainRestorePassesOnlyIfTheModelAnswerLacksTheFlagsToo() {
+    String lines =
+        """
+        can_bump() { false; }
+        on 1 snapshot save s.db
+        await_migration
+        stop_all
+        for n in 1 2 3; do restore $n s.db; done
+        """;
+    checkAll(
+        List.of(new Script("etcd-snapshot", lines, "set the revision back")),
+        (script, home) -> {
+          Debrief debrief = play(script, false, home);
+          if (debrief.solution().stream().anyMatch(line -> line.contains("--bump-revision"))) {
+            assertThat(ENGLISH.format(DrillFormatter.verdict(debrief.score())))
+                .startsWith("Not passed")
+                .contains(script.shows);
+          } else {
+            assertThat(debrief.score().passed()).isTrue();
+          }
+          assertThat(debrief.advice().stream().map(ENGLISH::format))
+              .anyMatch(line -> line.startsWith("Restart every client that watches"));
+        });
+  }
+
+  @Test
   void pressingSuggestedButtonsNeverPasses() {
     assertWithoutTerminal(ModelTrainee.Order.NEVER_DIAGNOSES, score -> !score.passed());
   }
