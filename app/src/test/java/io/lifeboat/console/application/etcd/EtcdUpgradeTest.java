@@ -46,8 +46,11 @@ class EtcdUpgradeTest {
 
   /** Asks the process itself, because the console keeps the last known version. */
   private static String askVersion(NodeId node, EtcdTerminal etcd) throws Exception {
-    String output =
-        etcd.type("ETCDCTL_ENDPOINTS=$N" + node.number() + "_CLIENT etcdctl endpoint status");
+    String ask = "ETCDCTL_ENDPOINTS=$N" + node.number() + "_CLIENT etcdctl endpoint status";
+    // A new member of 3.6 may serve clients only when it has repeated its first proposal, after 7
+    // s.
+    await().atMost(Duration.ofMinutes(1)).until(() -> etcd.attempt(ask).code() == 0);
+    String output = etcd.type(ask);
     String version = output.split(", ", -1)[2];
     etcd.awaitState(_ -> versionOf(node, etcd).equals(version));
     return version;
