@@ -1,7 +1,9 @@
 package io.lifeboat.cluster.command;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +53,19 @@ public sealed interface LogbookCommand extends Command {
    * @param drill its name
    * @param seed for the random choices of the drill
    * @param definition the complete file, so that a recording can be scored without it
+   * @param rules the version of the scoring rules that judge this play; 0 up to release 1.2.0
    */
   @JsonTypeName("begin-drill")
-  record BeginDrill(String drill, long seed, String definition) implements LogbookCommand {
+  record BeginDrill(
+      String drill,
+      long seed,
+      String definition,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) int rules)
+      implements LogbookCommand {
+    public BeginDrill(String drill, long seed, String definition) {
+      this(drill, seed, definition, 0);
+    }
+
     @Override
     public AccessRole requiredRole() {
       return AccessRole.INSTRUCTOR;

@@ -6,4 +6,9 @@ import java.util.OptionalLong;
 public interface ObservedNodeProcess extends NodeProcess {
   /** How many messages the process has sent; empty while its machine does not answer. */
   OptionalLong sentMessageCount();
+
+  /** Whether it answers although it was frozen, as after {@code kill -CONT}. */
+  default boolean hasResumed() {
+    return false;
+  }
 }

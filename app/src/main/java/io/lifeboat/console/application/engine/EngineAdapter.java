@@ -38,6 +38,11 @@ public interface EngineAdapter {
     return false;
   }
 
+  /** Why a member that keeps this flag has lost a protection, whatever the problem to solve. */
+  default Optional<Text> objectionTo(String flag, NodeId node) {
+    return Optional.empty();
+  }
+
   default ShellEnvironment shellEnvironment(ConsoleState state) {
     return ShellEnvironment.EMBEDDED;
   }

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.text.EtcdMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -31,6 +32,9 @@ public final class EtcdAdapter implements EngineAdapter {
 
   private static final Pattern RESIZING =
       Pattern.compile("--(quota-backend-bytes|auto-compaction-(mode|retention))=(?!0$).*");
+
+  /** etcd warns of a larger quota, and accepts it. */
+  private static final long MAX_QUOTA_BYTES = 8L << 30;
 
   @Override
   public MessageKey introduction() {
@@ -58,6 +62,29 @@ public final class EtcdAdapter implements EngineAdapter {
   @Override
   public boolean isHarmless(String flag, boolean mayResize) {
     return HARMLESS.matcher(flag).matches() || (mayResize && RESIZING.matcher(flag).matches());
+  }
+
+  @Override
+  public Optional<Text> objectionTo(String flag, NodeId node) {
+    if (!flag.startsWith(EtcdctlCommands.QUOTA_FLAG)) {
+      return Optional.empty();
+    }
+    long bytes = parseNumber(flag.substring(EtcdctlCommands.QUOTA_FLAG.length()));
+    return bytes < 0
+        ? Optional.of(Text.of(EtcdMsg.QUOTA_OFF, node))
+        : Optional.of(Text.of(EtcdMsg.QUOTA_TOO_HIGH, node)).filter(_ -> bytes > MAX_QUOTA_BYTES);
+  }
+
+  /** Reads it as Go does, or returns 0 for a number with which etcd does not start. */
+  private static long parseNumber(String value) {
+    String digits = value.toLowerCase(Locale.ROOT).replace("_", "").replace("0o", "0");
+    try {
+      return digits.matches("-?0b.*")
+          ? Long.parseLong(digits.replace("0b", ""), 2)
+          : Long.decode(digits);
+    } catch (NumberFormatException _) {
+      return 0;
+    }
   }
 
   @Override

@@ -28,7 +28,7 @@ record EtcdctlCommands(ConsoleState state) {
       Pattern.compile("\\betcd[cu]tl(?= snapshot (restore|status)\\b)");
 
   private static final String REVISION_FLAGS = " --bump-revision[ =]\\d+| --mark-compacted";
-  private static final String QUOTA_FLAG = "--quota-backend-bytes=";
+  static final String QUOTA_FLAG = "--quota-backend-bytes=";
   private static final boolean IS_POSIX = EtcdEnvironment.Shell.usual() == EtcdEnvironment.Shell.SH;
 
   /** None if there are none, or the engine is not etcd. */

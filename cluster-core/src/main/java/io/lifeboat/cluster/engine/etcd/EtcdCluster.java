@@ -14,6 +14,7 @@ import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.HistoryOrigin;
+import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
@@ -62,6 +63,7 @@ final class EtcdCluster implements ExternalCluster {
   private final @Nullable ClientTls tls;
   private final Set<NodeId> hasRun = new HashSet<>();
   private final MemberFlags flags;
+  private final DefragmentationTracker defragmentations = new DefragmentationTracker();
   private final History history = new History();
   private final Map<NodeId, EtcdMember> processes = new ConcurrentHashMap<>();
   private final KeyAuditor auditor = new KeyAuditor(new WrittenKeys());
@@ -213,6 +215,13 @@ final class EtcdCluster implements ExternalCluster {
 
   void onRevision(long revision) {
     highestRevision.accumulateAndGet(revision, Math::max);
+  }
+
+  void onLogLine(NodeId node, String line) {
+    outputs.onLogLine(node, line);
+    defragmentations.onLogLine(node, line).stream()
+        .flatMap(each -> find(each).stream())
+        .forEach(member -> member.monitor.onMaintenance(Maintenance.CONCURRENT_DEFRAGMENTATION));
   }
 
   void onLeadersStatus(NodeId leader, MemberStatus status) {

@@ -46,6 +46,9 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
   private static final long EAGER_MS = 5;
   private static final long START_SECONDS = 60;
 
+  /** Another process sends the signal that freezes it, which takes a while on a busy machine. */
+  private static final long SIGNAL_SECONDS = 3;
+
   /** How long a start is watched if the member could serve, and if it has to wait for others. */
   private static final long SETTLE_MS = 5_000;
 
@@ -70,6 +73,8 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
   private final AtomicLong answers = new AtomicLong();
   private volatile boolean ended;
   private volatile boolean frozen;
+  private volatile long frozenNanos;
+  private volatile long answeredNanos = System.nanoTime();
   private volatile boolean isDismissed;
   private volatile int votersAtStart;
   private long listedNanos;
@@ -99,7 +104,7 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
             Strace.installed().traceable(command),
             line -> {
               log.accept(line);
-              cluster.outputs.onLogLine(node, line);
+              cluster.onLogLine(node, line);
             });
     this.throttle = new ProcessThrottle(process, launcher);
     this.exit =
@@ -184,7 +189,11 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
                 monitor.awaitsReadiness() ? EAGER_MS : LIST_EVERY_MS, TimeUnit.MILLISECONDS);
         wake.drainPermits();
         try {
-          if (!frozen) {
+          if (frozen) {
+            long askedNanos = System.nanoTime();
+            api.getAsPeer("members", Map.of(), ANSWER_MS);
+            answeredNanos = askedNanos;
+          } else {
             poll();
           }
         } catch (IOException | RuntimeException e) {
@@ -362,7 +371,13 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
     setFrozen(false);
   }
 
+  @Override
+  public boolean hasResumed() {
+    return frozen && answeredNanos - frozenNanos > TimeUnit.SECONDS.toNanos(SIGNAL_SECONDS);
+  }
+
   private void setFrozen(boolean on) {
+    frozenNanos = System.nanoTime();
     frozen = on;
     monitor.setFrozen(on);
     throttle.setFrozen(on);

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.engine.ObservedNodeProcess;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fault.FaultCapability;
 import io.lifeboat.cluster.fault.FaultDescription.Harm;
@@ -19,6 +20,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.nemesis.ActiveFault;
 import io.lifeboat.cluster.nemesis.Fault;
 import io.lifeboat.cluster.nemesis.FaultContext;
+import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.nemesis.Injection;
 import io.lifeboat.cluster.network.MessageCounters.LinkCount;
 import io.lifeboat.cluster.node.ClusterContext;
@@ -59,7 +61,7 @@ public final class Freeze extends Fault<NemesisCommand.FreezeNode> {
     if (refusal.isPresent()) {
       return Outcomes.fail(FailReason.WRONG_STATE, refusal.get());
     }
-    context.register(context.targets(), new Frozen(context.cluster, handle));
+    context.register(context.targets(), new Frozen(context.cluster, context.faults, handle));
     process.freeze();
     handle.setFrozen(true);
     context.cluster.publish(new Fact.NodeFrozen(handle.node()), context.id);
@@ -67,9 +69,23 @@ public final class Freeze extends Fault<NemesisCommand.FreezeNode> {
     return Outcomes.ok();
   }
 
-  private record Frozen(ClusterContext cluster, NodeHandle handle) implements Injection {
+  private record Frozen(ClusterContext cluster, FaultLifecycle faults, NodeHandle handle)
+      implements Injection {
     @Override
     public CompletableFuture<?> revert(ActiveFault fault, CommandId cause) {
+      unfreeze(cause);
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void onTraffic(ActiveFault fault, List<LinkCount> counted) {
+      if (handle.process() instanceof ObservedNodeProcess process && process.hasResumed()) {
+        unfreeze(null);
+        faults.markCompleted(fault.id(), null, null);
+      }
+    }
+
+    private void unfreeze(@Nullable CommandId cause) {
       NodeProcess process = handle.process();
       if (process != null && handle.status() == NodeStatus.FROZEN) {
         process.unfreeze();
@@ -77,7 +93,6 @@ public final class Freeze extends Fault<NemesisCommand.FreezeNode> {
         cluster.publish(new Fact.NodeUnfrozen(handle.node()), cause);
         cluster.retryUnreachableMembers();
       }
-      return CompletableFuture.completedFuture(null);
     }
 
     @Override

@@ -171,6 +171,49 @@ class EtcdClusterTest {
         f -> f.cluster() != null && f.members().size() == 2 && !f.members().containsKey(other));
   }
 
+  @Test
+  void defragmentingTheClusterTakesOneMemberAtATime() throws Exception {
+    start(CONFIG);
+
+    assertThat(etcdctl(leader, "defrag", "--cluster")).isTrue();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> facts.all(Fact.MaintenanceObserved.class).size() >= 3);
+
+    await()
+        .during(Duration.ofSeconds(1))
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () ->
+                facts.all(Fact.MaintenanceObserved.class).stream()
+                    .allMatch(f -> f.work() == Maintenance.DEFRAGMENTATION));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void freezeEndsWhenSignalResumesTheMember() throws Exception {
+    start(CONFIG);
+    NodeId other = FactWatch.otherThan(leader, 3);
+    String flag = "--advertise-client-urls=" + settings(other).clientUrl() + " ";
+    long pid =
+        etcdProcesses().stream()
+            .filter(each -> each.info().commandLine().orElse("").contains(flag))
+            .findFirst()
+            .orElseThrow()
+            .pid();
+    carryOut(new NemesisCommand.FreezeNode(other, 0));
+    await()
+        .during(Duration.ofSeconds(6))
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> facts.all(Fact.NodeUnfrozen.class).isEmpty());
+
+    assertThat(new ProcessBuilder("sh", "-c", "kill -CONT " + pid).start().waitFor()).isZero();
+
+    facts.await(Fact.NodeUnfrozen.class, f -> f.node().equals(other));
+    facts.await(Fact.FaultChanged.class, f -> f.phase() == FaultPhase.COMPLETED);
+    carryOut(new OperatorCommand.TransferLeadership(other));
+  }
+
   private WriteAudit audit() {
     carryOut(new OperatorCommand.SetWorkload(CONFIG.workload().withEnabled(false)));
     return cluster.auditWrites().toCompletableFuture().join();

@@ -35,6 +35,7 @@ import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
+import io.lifeboat.console.application.training.drill.score.ScoringRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,7 @@ public final class DrillRun {
   public static DrillRun begun(String name, String text, long seed) {
     DrillRun run = new DrillRun();
     run.facts.pause(2_000);
-    run.script(new BeginDrill(name, seed, text));
+    run.script(new BeginDrill(name, seed, text, ScoringRules.CURRENT));
     return run;
   }
 
@@ -80,7 +81,7 @@ public final class DrillRun {
   public static DrillRun begunAfter(List<Fact> start, String text) {
     DrillRun run = new DrillRun();
     start.forEach(run::tell);
-    return run.pause(2_000).script(new BeginDrill("drill", 7, text));
+    return run.pause(2_000).script(new BeginDrill("drill", 7, text, ScoringRules.CURRENT));
   }
 
   public static DrillRun begunOnEtcd(String text) {
@@ -90,7 +91,12 @@ public final class DrillRun {
   public static DrillRun begunOnEtcdAfter(List<Fact> start, String text) {
     DrillRun run = new DrillRun(Facts.healthyEtcd(3));
     start.forEach(run::tell);
-    return run.pause(2_000).script(new BeginDrill("drill", 7, text));
+    return run.pause(2_000).script(new BeginDrill("drill", 7, text, ScoringRules.CURRENT));
+  }
+
+  /** It has begun as in a recording of release 1.2.0. */
+  public static DrillRun begunOnEtcdByFirstRules(String text) {
+    return new DrillRun(Facts.healthyEtcd(3)).pause(2_000).script(new BeginDrill("drill", 7, text));
   }
 
   /** A user's drill, which lists the one command that may be needed. */

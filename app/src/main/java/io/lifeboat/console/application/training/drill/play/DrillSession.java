@@ -37,6 +37,7 @@ import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
+import io.lifeboat.console.application.training.drill.score.ScoringRules;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
 import java.time.Duration;
@@ -477,7 +478,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     } else if (now - restSince >= REST_MICROS) {
       phase = Phase.RUNNING;
       submit(new LogbookCommand.ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
-      submit(new LogbookCommand.BeginDrill(drill.id(), seed, drill.text()));
+      submit(new LogbookCommand.BeginDrill(drill.id(), seed, drill.text(), ScoringRules.CURRENT));
     }
   }
 

@@ -22,6 +22,10 @@ final class CauseCheck {
   }
 
   private static Finding of(DrillProgress progress, Predicate<TaskState> isAsked) {
+    Finding removal = progress.response().missteps().removalOnGuess();
+    if (removal != null) {
+      return removal;
+    }
     long misses = progress.response().diagnoses().stream().filter(Diagnosis::isMiss).count();
     if (misses > MISSES_ALLOWED * countKinds(progress)
         || progress.malfunctions().stream().anyMatch(each -> isLastOfFamily(each, progress))) {

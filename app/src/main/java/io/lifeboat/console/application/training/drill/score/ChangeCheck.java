@@ -22,6 +22,10 @@ public final class ChangeCheck {
   private ChangeCheck() {}
 
   static Finding of(DrillProgress progress) {
+    Finding removal = progress.response().missteps().removalOnGuess();
+    if (removal != null) {
+      return removal;
+    }
     if (progress.end() == DrillEnd.POSTPONED) {
       return ofPostponement(progress);
     }

@@ -153,8 +153,7 @@ public record ChangeProgress(
   }
 
   /** A change of members names no cause, so a command that is in progress counts too. */
-  private static @Nullable TraineeAction findAction(
-      NodeId node, DrillProgress was, Transition transition) {
+  static @Nullable TraineeAction findAction(NodeId node, DrillProgress was, Transition transition) {
     CommandId cause = transition.record().cause();
     return was.response().actions().reversed().stream()
         .filter(

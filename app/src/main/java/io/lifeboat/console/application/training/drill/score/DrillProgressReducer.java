@@ -68,6 +68,7 @@ final class DrillProgressReducer {
   private final ObservedStore store;
   private final ClusterLeft left;
   private final ChangeProgress change;
+  private final Missteps missteps;
   private @Nullable CausedOutage causedOutage;
   private Outages outages;
   private @Nullable Long riskMicros;
@@ -93,6 +94,7 @@ final class DrillProgressReducer {
     store = was.data().store().next(transition);
     left = was.left().next(was, transition);
     change = was.change().next(was, transition);
+    missteps = was.response().missteps().next(was, transition);
     causedOutage = was.causedOutage();
     outages = was.outages();
     riskMicros = was.data().riskMicros();
@@ -131,6 +133,7 @@ final class DrillProgressReducer {
       return new DrillProgress(
           drill,
           begin.seed(),
+          begin.rules(),
           new DrillTime(at, at, deadline, null, Pauses.NONE, transition.holds()),
           drill.tasks().stream().map(TaskState::waiting).toList(),
           List.of(),
@@ -255,6 +258,7 @@ final class DrillProgressReducer {
     return new DrillProgress(
         was.drill(),
         was.seed(),
+        was.rules(),
         new DrillTime(
             was.time().begunMicros(),
             nowMicros(),
@@ -265,7 +269,7 @@ final class DrillProgressReducer {
         tasks,
         malfunctions,
         evidence,
-        new TraineeResponse(actions, diagnoses, acknowledged),
+        new TraineeResponse(actions, diagnoses, acknowledged, missteps),
         new DataSafety(intactReplicas, values, badWrites, store, masked, riskMicros, riskedBy),
         left,
         change,

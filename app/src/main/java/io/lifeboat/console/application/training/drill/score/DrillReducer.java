@@ -58,6 +58,7 @@ public final class DrillReducer {
   /**
    * The progress of a drill since it started.
    *
+   * @param rules a version of {@link ScoringRules}
    * @param tasks the tasks in the order of the drill
    * @param causedOutage null while the trainee has caused none
    * @param missing how many facts are missing
@@ -65,6 +66,7 @@ public final class DrillReducer {
   public record DrillProgress(
       Drill drill,
       long seed,
+      int rules,
       DrillTime time,
       List<TaskState> tasks,
       List<StartedMalfunction> malfunctions,
@@ -87,6 +89,7 @@ public final class DrillReducer {
       return new DrillProgress(
           drill,
           seed,
+          rules,
           time,
           tasks,
           malfunctions,

@@ -20,6 +20,10 @@ final class MarginCheck {
     if (unsafeStep != null) {
       return unsafeStep;
     }
+    List<NodeId> atOnce = progress.response().missteps().defragmentedAtOnce().stream().toList();
+    if (!atOnce.isEmpty()) {
+      return Finding.failed(ChecklistMsg.DEFRAGMENTED_AT_ONCE, atOnce);
+    }
     // Until it has an outcome, the cluster may still refuse it.
     return progress.response().actions().stream()
         .filter(each -> each.spendsMargin() && each.isUnnecessary())

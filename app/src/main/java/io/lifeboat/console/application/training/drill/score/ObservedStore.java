@@ -202,6 +202,8 @@ public record ObservedStore(
               .map(each -> Text.of(DrillMsg.OBSERVED_CERTIFICATE, each.owner()))
               .toList();
       case Fact.StoreDiscarded f -> List.of(Text.of(DrillMsg.OBSERVED_DISCARDED, f.node()));
+      case Fact.NodeUnfrozen f when transition.record().cause() == null ->
+          List.of(Text.of(DrillMsg.OBSERVED_RESUMED, f.node()));
       case Fact.StoreMeasured f -> describeSize(f);
       case Fact.KeysDeleted f -> List.of(Text.of(DrillMsg.OBSERVED_DELETED, f.keys()));
       case Fact.KeysOverwritten f -> List.of(Text.of(DrillMsg.OBSERVED_OVERWRITTEN, f.keys()));

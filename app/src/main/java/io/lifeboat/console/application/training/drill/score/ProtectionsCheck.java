@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.text.ChecklistMsg;
@@ -13,12 +14,33 @@ import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillPr
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Checks that whatever the trainee has set is as it was at the start, or safer, or allowed. */
 final class ProtectionsCheck {
   private ProtectionsCheck() {}
 
   static Finding of(DrillProgress progress) {
+    return findLiftedLimit(progress).orElseGet(() -> ofSettings(progress));
+  }
+
+  /** Flags outlast a start that has failed, so they count and not the commands. */
+  private static Optional<Finding> findLiftedLimit(DrillProgress progress) {
+    if (progress.rules() < ScoringRules.QUOTA_AND_GUESSES) {
+      return Optional.empty();
+    }
+    ConsoleState now = progress.left().state();
+    return now.members().all().stream()
+        .sorted()
+        .flatMap(
+            node ->
+                Setting.addedFlags(node, progress.left().start(), now, progress.drill())
+                    .flatMap(flag -> EngineAdapters.of(now).objectionTo(flag, node).stream()))
+        .findFirst()
+        .map(objection -> new Finding(Checklist.State.OPEN, objection));
+  }
+
+  private static Finding ofSettings(DrillProgress progress) {
     Map<Setting, TraineeAction> lastChanges = new LinkedHashMap<>();
     for (TraineeAction action : progress.response().actions()) {
       if (action.isChange()) {

@@ -121,12 +121,8 @@ record Setting(Kind kind, String name) {
       case TOLERANCE -> tolerance(now, drill).compareTo(tolerance(start, drill)) >= 0;
       case LOAD -> now.workload().equals(start.workload());
       case FLAGS ->
-          flags(now).stream()
-              .allMatch(
-                  flag ->
-                      flags(start).contains(flag)
-                          || drill.changes().stream().anyMatch(each -> each.flag().equals(flag))
-                          || EngineAdapters.of(now).isHarmless(flag, drill.isAboutSpace()));
+          addedFlags(new NodeId(name), start, now, drill)
+              .allMatch(flag -> EngineAdapters.of(now).isHarmless(flag, drill.isAboutSpace()));
     };
   }
 
@@ -174,8 +170,14 @@ record Setting(Kind kind, String name) {
         state.degradation().tolerance(), drill.initialCluster().tolerance());
   }
 
-  private List<String> flags(ConsoleState state) {
-    NodeId node = new NodeId(name);
+  /** The flags of a member that it did not have at the start, and that no task asks for. */
+  static Stream<String> addedFlags(NodeId node, ConsoleState start, ConsoleState now, Drill drill) {
+    return flags(node, now).stream()
+        .filter(flag -> !flags(node, start).contains(flag))
+        .filter(flag -> drill.changes().stream().noneMatch(each -> each.flag().equals(flag)));
+  }
+
+  private static List<String> flags(NodeId node, ConsoleState state) {
     return state
         .run()
         .deployment()

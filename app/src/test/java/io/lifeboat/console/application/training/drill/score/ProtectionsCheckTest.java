@@ -20,6 +20,8 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRun;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.CommandNames;
@@ -245,6 +247,40 @@ class ProtectionsCheckTest {
 
     assertThat(item(run).state()).isEqualTo(expected);
     assertThat(item(run.tell(change.undone)).state()).isEqualTo(State.MET);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "100000000, ''",
+    "8589934592, ''",
+    "8589934593, above the 8 GiB",
+    "80_000_000_000, above the 8 GiB",
+    "0x1000000000, above the 8 GiB",
+    "-1, turned off",
+    "-0b1, turned off"
+  })
+  void quotaMayBeRaisedOnlyWithinItsLimit(String bytes, String objection) {
+    Change change = withFlag("--quota-backend-bytes=" + bytes);
+    for (String drill : List.of("etcd-nospace", "etcd-growth")) {
+      String text = BuiltInDrills.load(drill).text();
+      DrillRun run = DrillRun.begunOnEtcd(text).trainee(change.command).tell(change.made);
+      DrillRun stored =
+          DrillRun.begunOnEtcdByFirstRules(text).trainee(change.command).tell(change.made);
+
+      assertThat(item(run).state()).isEqualTo(objection.isEmpty() ? State.MET : State.OPEN);
+      assertThat(Messages.strict(Language.ENGLISH).format(item(run).detail())).contains(objection);
+      assertThat(item(run.tell(change.undone)).state()).isEqualTo(State.MET);
+      assertThat(item(stored).state()).isEqualTo(State.MET);
+    }
+  }
+
+  @Test
+  void liftedQuotaCountsWithoutSuccessfulCommand() {
+    DrillRun run =
+        DrillRun.begunOnEtcd(BuiltInDrills.load("etcd-patch").text())
+            .tell(withFlag("--quota-backend-bytes=-1").made);
+
+    assertThat(item(run).state()).isEqualTo(State.OPEN);
   }
 
   private static Change withFlag(String flag) {
