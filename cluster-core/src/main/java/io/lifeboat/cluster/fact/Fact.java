@@ -158,6 +158,13 @@ public sealed interface Fact {
     public static final long SLEEP_MS = 2_000;
   }
 
+  /**
+   * During a drill, the threads of this process waited {@code lateMs} for a processor in the last
+   * {@code periodMs}. That is enough to slow the nodes down.
+   */
+  @JsonTypeName("machine-busy")
+  record MachineBusy(long lateMs, long periodMs) implements Fact {}
+
   // Processes
 
   @JsonTypeName("node-starting")

@@ -195,6 +195,7 @@ public final class FailoverTracker {
       case Fact.ClusterStopped _,
           Fact.FactsDropped _,
           Fact.MachinePaused _,
+          Fact.MachineBusy _,
           Fact.NodeStarting _,
           Fact.NodeStartRefused _,
           Fact.ConfigurationChanged _,

@@ -60,6 +60,7 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
 
   private final ClusterConfig config;
   private final FactPump facts;
+  private final BusyMachineMonitor busyMachine;
   private final CommandAudit audit;
   private final AtomicLong commandNumber = new AtomicLong();
   private final AtomicBoolean started = new AtomicBoolean();
@@ -75,6 +76,8 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   public EmbeddedCluster(ClusterConfig config) {
     this.config = config;
     this.facts = new FactPump(config.hosting().placement() != Placement.THREADS);
+    this.busyMachine = new BusyMachineMonitor(facts);
+    facts.subscribe(busyMachine);
     this.audit = new CommandAudit(config, this::dataRoot);
   }
 
@@ -284,6 +287,7 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
       audit.close();
       facts.offer(FactRecord.CONDUCTOR, new Fact.ClusterStopped());
       facts.close();
+      busyMachine.close();
       closeFiles();
     } finally {
       ended.countDown();

@@ -245,6 +245,7 @@ public final class SampleFacts {
             "flood"));
     facts.add(new Fact.RevisionSetBack(203, 3));
     facts.add(new Fact.SnapshotsChecked(false));
+    facts.add(new Fact.MachineBusy(400, 1_000));
     facts.add(new Fact.ClusterStopped());
     return facts;
   }

@@ -79,6 +79,7 @@ public final class Narrator {
           Fact.ElectionTimer _,
           Fact.OutputSampled _,
           Fact.SnapshotsChecked _,
+          Fact.MachineBusy _,
           Fact.OperationHistory _,
           Fact.OperationsJudged _ ->
           null;

@@ -112,8 +112,8 @@ record FactRouter(StateBuilder builder) {
       case Fact.StateReceived _, Fact.StoreDiscarded _, Fact.MaintenanceObserved _ -> {
         // It appears only in the event log.
       }
-      case Fact.OutputSampled _ -> {
-        // It appears only in a debrief.
+      case Fact.OutputSampled _, Fact.MachineBusy _ -> {
+        // Only a drill uses it.
       }
       case Fact.RecordWithheld f -> builder.addMark(TimelineMark.Kind.DAMAGE, f.node());
       case Fact.MessageUnanswered f -> VotesReducer.onNoResponse(builder, f);

@@ -57,6 +57,7 @@ public final class DrillPanel extends BorderPane {
   private final Label story = Labels.wrapping();
   private final Label state = Labels.wrapping("drill-state");
   private final Label otherTeam = Labels.wrapping("drill-state");
+  private final Label busyMachine = Labels.wrapping();
   private final FoldLine briefingLine = new FoldLine("drill-briefing");
   private final VBox briefing;
   private final FoldLine checklistLine = new FoldLine("drill-checklist-fold");
@@ -92,6 +93,7 @@ public final class DrillPanel extends BorderPane {
     state.setId("drill-state");
     tasks.setId("drill-tasks");
     otherTeam.setId("drill-other-team");
+    busyMachine.setId("drill-busy-machine");
     diagnosis = new DiagnosisForm(drills, i18n, this::askToPostpone);
     given.setId("drill-diagnoses");
     finish = new ActionButton("drill-finish", this::askToFinish, "small");
@@ -116,7 +118,9 @@ public final class DrillPanel extends BorderPane {
     }
     briefing = Boxes.column("drill-tasks", title, story, rules, name);
     VBox folded = new VBox(tasks, briefingLine, briefing);
-    VBox content = Boxes.column("drill-content", otherTeam, current, terminal, folded, given);
+    // The note on the machine comes and goes, so it stands where it moves no control.
+    VBox content =
+        Boxes.column("drill-content", otherTeam, current, terminal, folded, given, busyMachine);
     scroll = LiveScrollPane.vertical(content);
     scroll.setId("drill-scroll");
     setTop(state);
@@ -189,6 +193,8 @@ public final class DrillPanel extends BorderPane {
             && !status.choices().isEmpty());
     Labels.showOrHide(
         otherTeam, i18n, running && status != null ? status.outstanding().otherTeam() : null);
+    Labels.showOrHide(
+        busyMachine, i18n, running && status != null ? status.outstanding().busyMachine() : null);
     Labels.setShown(terminal, status != null && status.workplace() != Workplace.CONSOLE);
     Labels.setShown(state, !running || watching); // A trainee has the clock above the page.
     // A trainee who starts the clock without a name is not asked again. A team has no briefing.

@@ -149,6 +149,7 @@ class NarrativeTest {
     facts.add(new Fact.VersionsObserved(Map.of(N1, "3.5.30", N2, "3.5.30"), "3.5.0"));
     facts.add(new Fact.RevisionSetBack(1203, 3)).add(new Fact.SnapshotsChecked(true));
     facts.add(new Fact.ElectionTimer(N2, 0, 0));
+    facts.add(new Fact.MachineBusy(400, 1_000));
     return facts;
   }
 

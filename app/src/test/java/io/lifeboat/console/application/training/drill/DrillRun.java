@@ -20,6 +20,8 @@ import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Latencies;
+import io.lifeboat.cluster.model.Member;
+import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestCounts;
@@ -40,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** A drill by facts that are made up: three nodes, n1 leads term 1 and dies. */
 public final class DrillRun {
@@ -110,6 +113,16 @@ public final class DrillRun {
 
   public DrillRun elects(int node, long term) {
     facts.ready(node, term);
+    return this;
+  }
+
+  /** These nodes report that they are the members. */
+  public DrillRun voters(int... nodes) {
+    List<Member> members =
+        IntStream.of(nodes)
+            .mapToObj(node -> new Member(NodeId.of(node), MemberType.VOTER))
+            .toList();
+    members.forEach(each -> tell(new Fact.ConfigurationChanged(each.node(), 40, 1, members)));
     return this;
   }
 

@@ -108,7 +108,7 @@ class BuiltInIncidentsTest {
 
   @Test
   void comparesTimesOnlyWhereSourceGivesThem() throws BadScenarioException {
-    DrillScore.Times own = new DrillScore.Times(null, 14_000_000L, null, 0, 0, 0);
+    DrillScore.Times own = new DrillScore.Times(null, 14_000_000L, null, 0, 0, 0, 0);
 
     assertThat(OriginalTimes.withComparison(parse(TEXT).drill(), own).stream().map(ENGLISH::format))
         .endsWith(

@@ -200,6 +200,14 @@ public record Debrief(
     if (unserved >= RecentService.OVERDUE_MICROS && !progress.drill().isAboutOverload()) {
       sentences.add(Text.of(DrillMsg.STALLED, unserved / 1e6));
     }
+    Long lostWrites = progress.data().lostWrites();
+    if (lostWrites != null) {
+      sentences.add(Text.of(DrillMsg.LOST_WRITES, lostWrites));
+    }
+    long busyMs = progress.time().busy().totalMs();
+    if (busyMs > 0) {
+      sentences.add(Text.of(DrillMsg.MACHINE_WAS_BUSY, busyMs / 1e3));
+    }
     return sentences;
   }
 

@@ -63,8 +63,7 @@ record MalfunctionEnd(
         broken.nodes().stream()
             .mapToLong(
                 node -> first(statuses(node, broken.atMicros()), Set.of(NodeStatus.REMOVED)));
-    boolean isOneLink = broken.kind().isOnLink() && broken.nodes().size() == 2;
-    return (isOneLink ? times.min() : times.max()).orElse(to);
+    return (broken.isOnOneLink() ? times.min() : times.max()).orElse(to);
   }
 
   /** A repair with the store's own tools ends no fault, but it completes the recovery. */

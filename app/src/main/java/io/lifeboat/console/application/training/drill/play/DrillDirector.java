@@ -23,6 +23,7 @@ import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.InvisibleFaults;
+import io.lifeboat.console.application.training.drill.score.OtherTeam;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
 import io.lifeboat.console.application.training.drill.score.StartedMalfunction;
 import io.lifeboat.console.application.training.drill.score.TaskState;
@@ -94,6 +95,7 @@ final class DrillDirector {
     private boolean begun;
     private boolean isTeamCalled;
     private boolean repaired;
+    private boolean isReverted;
     private final Set<CommandId> unanswered = new HashSet<>();
     private int stepsDone;
 
@@ -340,24 +342,33 @@ final class DrillDirector {
     }
     for (RunningMalfunction running : malfunctions) {
       long after = running.malfunction.repairedAfterMs();
-      if (after > 0
-          && running.begun
-          && !running.isTeamCalled
-          && started.kind() == running.malfunction.kind()
-          && started.nodes().equals(running.at)) {
+      if (after == 0
+          || !running.begun
+          || started.kind() != running.malfunction.kind()
+          || !started.nodes().equals(running.at)) {
+        continue;
+      }
+      if (OtherTeam.isReplaced(started, progress)) {
+        revert(running);
+      } else if (!running.isTeamCalled) {
         running.isTeamCalled = true;
         // A job goes on writing until its team has stopped it.
-        running.repaired = started.kind() != MalfunctionKind.BAD_WRITE;
+        running.repaired |= started.kind() != MalfunctionKind.BAD_WRITE;
         scheduler.schedule(
             TimeUnit.MICROSECONDS.toNanos(
                 agendaMicros(progress, diagnosed) + after * MICROS_PER_MS),
-            () -> {
-              running.repaired = true;
-              executor
-                  .faultsOf(running.commands)
-                  .forEach(fault -> submitter.submit(new NemesisCommand.RevertFault(fault)));
-            });
+            () -> revert(running));
       }
+    }
+  }
+
+  private void revert(RunningMalfunction running) {
+    if (!running.isReverted) {
+      running.isReverted = true;
+      running.repaired = true;
+      executor
+          .faultsOf(running.commands)
+          .forEach(fault -> submitter.submit(new NemesisCommand.RevertFault(fault)));
     }
   }
 

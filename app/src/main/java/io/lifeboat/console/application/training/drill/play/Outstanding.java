@@ -20,10 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param byTask what open tasks lack, by their ids
  * @param awaitsChecklist whether the tasks are over, and only the checklist keeps the drill running
  * @param otherTeam what the team does that a diagnosis has called; null if none was
+ * @param busyMachine what a busy machine means for the trainee; null while it is not busy
  */
 public record Outstanding(
-    Map<String, Text> byTask, boolean awaitsChecklist, @Nullable Text otherTeam) {
-  static final Outstanding NOTHING = new Outstanding(Map.of(), false, null);
+    Map<String, Text> byTask,
+    boolean awaitsChecklist,
+    @Nullable Text otherTeam,
+    @Nullable Text busyMachine) {
+  static final Outstanding NOTHING = new Outstanding(Map.of(), false, null, null);
 
   public Outstanding {
     byTask = Map.copyOf(byTask);
@@ -42,13 +46,18 @@ public record Outstanding(
             .ifPresent(missing -> byTask.put(task.task().id(), missing));
       }
     }
-    return new Outstanding(byTask, awaitsChecklist, describeOtherTeam(progress));
+    boolean isBusy = progress.time().busy().isRecentAt(progress.time().nowMicros());
+    return new Outstanding(
+        byTask,
+        awaitsChecklist,
+        describeOtherTeam(progress),
+        isBusy ? Text.of(DrillMsg.MACHINE_BUSY) : null);
   }
 
   private static @Nullable Text describeOtherTeam(DrillProgress progress) {
     OptionalLong left = OtherTeam.remainingMicros(progress);
     if (left.isEmpty()) {
-      return null;
+      return OtherTeam.wasCalled(progress) ? Text.of(DrillMsg.TEAM_NOT_NEEDED) : null;
     }
     return left.getAsLong() == 0
         ? Text.of(DrillMsg.TEAM_DONE)

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What has become of the cluster's data during a drill.
  *
+ * @param lostWrites the acknowledged writes that the last new cluster lacked; null if none has been
+ *     compared
  * @param riskMicros when acknowledged data was put at risk, or null
  * @param riskedBy the trainee's action that did so, or null if none is known
  */
@@ -17,6 +19,7 @@ public record DataSafety(
     BadWrites badWrites,
     ObservedStore store,
     MaskedDamage masked,
+    @Nullable Long lostWrites,
     @Nullable Long riskMicros,
     @Nullable TraineeAction riskedBy) {
 
@@ -32,6 +35,7 @@ public record DataSafety(
         BadWrites.NONE,
         ObservedStore.of(state),
         MaskedDamage.NONE,
+        null,
         null,
         null);
   }

@@ -134,7 +134,7 @@ final class DrillProgressReducer {
           drill,
           begin.seed(),
           begin.rules(),
-          new DrillTime(at, at, deadline, null, Pauses.NONE, transition.holds()),
+          new DrillTime(at, at, deadline, null, Pauses.NONE, BusyMachine.NEVER, transition.holds()),
           drill.tasks().stream().map(TaskState::waiting).toList(),
           List.of(),
           Evidence.NONE,
@@ -265,12 +265,14 @@ final class DrillProgressReducer {
             deadlineMicros,
             endMicros,
             pauses,
+            was.time().busy().next(transition.record()),
             transition.holds()),
         tasks,
         malfunctions,
         evidence,
         new TraineeResponse(actions, diagnoses, acknowledged, missteps),
-        new DataSafety(intactReplicas, values, badWrites, store, masked, riskMicros, riskedBy),
+        new DataSafety(
+            intactReplicas, values, badWrites, store, masked, lostWrites(), riskMicros, riskedBy),
         left,
         change,
         causedOutage,
@@ -278,6 +280,15 @@ final class DrillProgressReducer {
         missingFacts,
         end,
         transition.attendance());
+  }
+
+  private @Nullable Long lostWrites() {
+    return switch (transition.record().fact()) {
+      case Fact.HistoryRestarted _, Fact.BackupRestored _ -> null;
+      case Fact.HistoryResumed f -> (Long) f.lostWrites();
+      case Fact.QuorumRecovered f -> (Long) f.lostWrites();
+      default -> was.data().lostWrites();
+    };
   }
 
   // Commands

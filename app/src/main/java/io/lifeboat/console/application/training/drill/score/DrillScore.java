@@ -63,6 +63,7 @@ public record DrillScore(
    * @param restoreMicros from the first malfunction until the cluster met the last completed task
    *     that restores something
    * @param unservedMicros how long the service was unavailable
+   * @param slowMicros the part of that in which the answers were only slow
    * @param writesRefusedMicros how long all writes were refused, even if reads were served
    * @param pausedMicros how long the clock was stopped for a trainee on call
    */
@@ -71,6 +72,7 @@ public record DrillScore(
       @Nullable Long diagnoseMicros,
       @Nullable Long restoreMicros,
       long unservedMicros,
+      long slowMicros,
       long writesRefusedMicros,
       long pausedMicros) {}
 

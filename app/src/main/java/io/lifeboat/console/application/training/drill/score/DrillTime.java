@@ -16,6 +16,7 @@ public record DrillTime(
     long deadlineMicros,
     @Nullable Long endMicros,
     Pauses pauses,
+    BusyMachine busy,
     Holds holds) {
 
   /** The time between two moments, without holds and pauses of the machine. */

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
 import java.util.HashMap;
@@ -30,18 +31,20 @@ public record Evidence(Map<Integer, Clue> clues, List<Long> firstPeriods, Sample
   Evidence next(List<StartedMalfunction> malfunctions, Transition transition) {
     if (transition.record().fact() instanceof Fact.OutputSampled sample
         && !malfunctions.isEmpty()) {
-      return new Evidence(
-          clues,
-          firstPeriods,
-          outputs.with(sample, transition.at() - malfunctions.getFirst().atMicros()));
+      return new Evidence(clues, firstPeriods, outputs.with(sample, transition.at(), malfunctions));
     }
     Evidence next = this;
+    for (NodeId node : transition.before().members().all()) {
+      if (!transition.after().members().isMember(node)) {
+        next = new Evidence(clues, firstPeriods, next.outputs.withRemoval(node, transition.at()));
+      }
+    }
     if (firstPeriods.size() < malfunctions.size()) {
       // The count that is running began before the fault.
       long first = transition.traineeBefore().traffic().number() + 2;
       next =
           new Evidence(
-              clues, Stream.concat(firstPeriods.stream(), Stream.of(first)).toList(), outputs);
+              clues, Stream.concat(firstPeriods.stream(), Stream.of(first)).toList(), next.outputs);
     }
     for (int i = 0; i < malfunctions.size(); i++) {
       StartedMalfunction each = malfunctions.get(i);
@@ -52,7 +55,7 @@ public record Evidence(Map<Integer, Clue> clues, List<Long> firstPeriods, Sample
       if (words != null) {
         Map<Integer, Clue> more = new HashMap<>(next.clues);
         more.put(i, new Clue(transition.at(), words));
-        next = new Evidence(more, next.firstPeriods, outputs);
+        next = new Evidence(more, next.firstPeriods, next.outputs);
       }
     }
     return next;

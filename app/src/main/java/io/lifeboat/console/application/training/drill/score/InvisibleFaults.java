@@ -74,8 +74,7 @@ public final class InvisibleFaults {
     ConsoleState state = progress.left().state();
     NodeId leader = state.service().leader();
     return progress.drill().goals() != null
-        && fault.kind().isOnLink()
-        && fault.nodes().size() == 2
+        && fault.isOnOneLink()
         && fault.settledMicros() == null
         && leader != null
         && fault.nodes().stream().allMatch(end -> follows(end, leader, state))

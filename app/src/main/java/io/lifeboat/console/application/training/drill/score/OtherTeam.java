@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.util.OptionalLong;
 
@@ -7,9 +8,10 @@ import java.util.OptionalLong;
 public final class OtherTeam {
   private OtherTeam() {}
 
-  /** How long it still works on the diagnosed malfunctions; empty if it has not been called. */
+  /** How long it still works on the diagnosed malfunctions; empty if none of them needs it. */
   public static OptionalLong remainingMicros(DrillProgress progress) {
     return progress.malfunctions().stream()
+        .filter(each -> !isReplaced(each, progress))
         .flatMapToLong(each -> remainingMicros(each, progress).stream())
         .max();
   }
@@ -25,6 +27,24 @@ public final class OtherTeam {
         .filter(each -> each.kind() == started.kind() && each.repairedAfterMs() > 0)
         .mapToLong(each -> Math.max(0, each.repairedAfterMs() * 1_000 - worked))
         .max();
+  }
+
+  /** Whether a diagnosis has called it, even if it is no longer needed. */
+  public static boolean wasCalled(DrillProgress progress) {
+    return progress.malfunctions().stream()
+        .anyMatch(each -> remainingMicros(each, progress).isPresent());
+  }
+
+  /**
+   * Whether other members have taken the place of the malfunction's nodes, or of one end of its
+   * link. A member that returns under its name returns to the same machine, and to its fault.
+   */
+  public static boolean isReplaced(StartedMalfunction started, DrillProgress progress) {
+    ConsoleState now = progress.left().state();
+    long gone = started.nodes().stream().filter(node -> !now.members().isMember(node)).count();
+    return gone > 0
+        && (started.isOnOneLink() || gone == started.nodes().size())
+        && now.members().voters().size() >= progress.drill().initialCluster().nodes();
   }
 
   /** Whether nothing is left for the trainee to work around. */

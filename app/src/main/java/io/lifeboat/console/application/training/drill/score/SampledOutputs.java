@@ -1,6 +1,8 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.Sets;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TroubleSign;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import java.util.ArrayList;
@@ -12,9 +14,11 @@ import java.util.stream.Stream;
 /**
  * What commands in a terminal printed since the first malfunction: one sample for each member and
  * sign.
+ *
+ * @param removed the members that have left, whose later output shows the trainee's work
  */
-public record SampledOutputs(List<Fact.OutputSampled> samples) {
-  static final SampledOutputs NONE = new SampledOutputs(List.of());
+public record SampledOutputs(List<Sample> samples, Set<NodeId> removed) {
+  static final SampledOutputs NONE = new SampledOutputs(List.of(), Set.of());
 
   /** These grow clearer with time. Of the others, later ones may show the trainee's own work. */
   private static final Set<TroubleSign> COUNTERS =
@@ -26,18 +30,43 @@ public record SampledOutputs(List<Fact.OutputSampled> samples) {
 
   private static final long COUNTED_MICROS = 20_000_000;
 
+  /** A removed member may exit, and log a panic, this long before its removal is reported. */
+  private static final long REMOVAL_MICROS = 3_000_000;
+
+  public record Sample(long atMicros, Fact.OutputSampled output) {}
+
   public SampledOutputs {
     samples = List.copyOf(samples);
+    removed = Set.copyOf(removed);
   }
 
-  SampledOutputs with(Fact.OutputSampled sample, long sinceMalfunctionMicros) {
-    List<Fact.OutputSampled> next = new ArrayList<>(samples);
-    boolean isKnown =
-        next.removeIf(each -> each.node().equals(sample.node()) && each.sign() == sample.sign());
-    next.add(sample);
-    return !isKnown || (COUNTERS.contains(sample.sign()) && sinceMalfunctionMicros < COUNTED_MICROS)
-        ? new SampledOutputs(next)
-        : this;
+  SampledOutputs with(Fact.OutputSampled output, long atMicros, List<StartedMalfunction> started) {
+    // A member that exits only after the diagnosis did not lead to it.
+    if (removed.contains(output.node())
+        || (output.sign() == TroubleSign.EXIT_REASON
+            && started.stream().allMatch(each -> each.diagnosedMicros() != null))) {
+      return this;
+    }
+    List<Sample> next = new ArrayList<>(samples);
+    boolean isKnown = next.removeIf(each -> shows(each, output.node(), output.sign()));
+    next.add(new Sample(atMicros, output));
+    boolean isCounting =
+        COUNTERS.contains(output.sign())
+            && atMicros - started.getFirst().atMicros() < COUNTED_MICROS;
+    return !isKnown || isCounting ? new SampledOutputs(next, removed) : this;
+  }
+
+  SampledOutputs withRemoval(NodeId node, long atMicros) {
+    List<Sample> next = new ArrayList<>(samples);
+    next.removeIf(
+        each ->
+            shows(each, node, TroubleSign.EXIT_REASON)
+                && atMicros - each.atMicros < REMOVAL_MICROS);
+    return new SampledOutputs(next, Sets.union(removed, Set.of(node)));
+  }
+
+  private static boolean shows(Sample sample, NodeId node, TroubleSign sign) {
+    return sample.output.node().equals(node) && sample.output.sign() == sign;
   }
 
   /** The commands that show this malfunction, each after a prompt and with its output. */
@@ -52,6 +81,7 @@ public record SampledOutputs(List<Fact.OutputSampled> samples) {
   private Stream<Fact.OutputSampled> choose(TroubleSign sign, StartedMalfunction malfunction) {
     Stream<Fact.OutputSampled> all =
         samples.stream()
+            .map(Sample::output)
             .filter(each -> each.sign() == sign)
             .sorted(Comparator.comparing(Fact.OutputSampled::node));
     return sign == TroubleSign.WRONG_VALUE || sign == TroubleSign.ROUND_TRIPS

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
@@ -284,8 +285,7 @@ public final class ScoreCalculator {
     Long acknowledged =
         broke == null
             ? null
-            : progress.response().acknowledged().stream()
-                .filter(each -> each.raisedMicros() >= broke)
+            : TaskEvaluator.countedAcknowledgements(progress)
                 .filter(
                     each ->
                         !progress.drill().isOnCall()
@@ -309,6 +309,7 @@ public final class ScoreCalculator {
             ? null
             : elapsedMicros(progress, broke, restoredMicros(progress, broke)),
         progress.unservedMicros(progress.time().nowMicros()),
+        slowMicros(progress),
         progress.outages().writesRefusedMicros(),
         progress.drill().isOnCall()
             ? progress
@@ -316,6 +317,15 @@ public final class ScoreCalculator {
                 .holds()
                 .pausedMicros(progress.time().begunMicros(), progress.time().nowMicros())
             : 0);
+  }
+
+  /** If no request went unserved, even a long gap between two answers was only a wait. */
+  private static long slowMicros(DrillProgress progress) {
+    RequestCounts before = progress.left().start().client().account().total().counts();
+    RequestCounts now = progress.left().state().client().account().total().counts();
+    return now.answered() > before.answered() && now.notServed() == before.notServed()
+        ? progress.outages().endedMicros()
+        : progress.outages().shortMicros();
   }
 
   private static @Nullable Long elapsedMicros(

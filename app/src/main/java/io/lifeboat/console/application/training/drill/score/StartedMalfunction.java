@@ -35,6 +35,11 @@ public record StartedMalfunction(
     return new StartedMalfunction(kind, nodes, micros, Set.of(), null, null, null);
   }
 
+  /** Whether its nodes are the two ends of a link. */
+  public boolean isOnOneLink() {
+    return kind.isOnLink() && nodes.size() == 2;
+  }
+
   /** Whether a diagnosis was right or close by then. */
   boolean wasApproachedBy(long micros) {
     return Stream.of(nearMissMicros, settledMicros()).anyMatch(at -> at != null && at <= micros);

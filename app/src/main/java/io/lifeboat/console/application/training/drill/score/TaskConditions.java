@@ -13,6 +13,7 @@ import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.StoreUse;
 import io.lifeboat.console.application.state.TrafficSummary;
@@ -50,6 +51,7 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
       case Standard.Restore _, Standard.ValuesRight _ -> checkService();
       case Standard.Mitigate asks ->
           checkService()
+              .filter(_ -> !BusyMachine.excusesSlowAnswers(now, progress))
               .or(() -> ServiceCheck.findObstacle(progress, now).map(Checklist.Finding::detail))
               .or(() -> asks.mostMs() == 0 ? Optional.empty() : checkLatency(asks.mostMs()))
               .or(
@@ -137,7 +139,11 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
         : require(wanted.contains(leader), DrillMsg.MISSING_LEADER, leader);
   }
 
-  private Optional<Text> checkLatency(long mostMs) {
+  private Optional<Text> checkLatency(long askedMs) {
+    long mostMs =
+        BusyMachine.excusesSlowAnswers(now, progress)
+            ? Math.max(askedMs, RecentService.OVERDUE_MICROS / 1_000)
+            : askedMs;
     OptionalLong percent = Shares.percentInTime(recent(mostMs), mostMs, /* fresh= */ false);
     return percent.isEmpty()
         ? Optional.of(Text.of(DrillMsg.MISSING_REQUESTS))

@@ -116,9 +116,8 @@ final class TaskEvaluator {
       TaskState task, Standard.Timed standard, DrillProgress progress, Transition transition) {
     return switch (standard) {
       case Standard.Acknowledge acknowledge ->
-          progress.response().acknowledged().stream()
+          countedAcknowledgements(progress)
               .filter(each -> acknowledge.matches(each.alarm().kind()))
-              .filter(each -> each.raisedMicros() >= firstMalfunctionMicros(progress))
               .map(DrillReducer.Acknowledgement::atMicros)
               .findFirst()
               .orElse(null);
@@ -131,6 +130,19 @@ final class TaskEvaluator {
           areReplicasConsistent(transition, assignedMicros(task)) ? (Long) transition.at() : null;
       default -> null;
     };
+  }
+
+  /**
+   * An alarm from before the first malfunction counts only if a busy machine may have raised it.
+   */
+  static Stream<DrillReducer.Acknowledgement> countedAcknowledgements(DrillProgress progress) {
+    long fault = firstMalfunctionMicros(progress);
+    return progress.response().acknowledged().stream()
+        .filter(
+            each ->
+                each.raisedMicros() >= fault
+                    || (!progress.malfunctions().isEmpty()
+                        && progress.time().busy().excusesEarlyAlarm(each, fault)));
   }
 
   private static @Nullable Long actedMicros(

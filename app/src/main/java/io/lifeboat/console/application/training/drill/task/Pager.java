@@ -9,6 +9,7 @@ import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.drill.play.Workplace;
+import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,15 +62,23 @@ public final class Pager {
     if (status.phase() != DrillStatus.Phase.RUNNING) {
       return false;
     }
-    // A busy machine may raise an alert before there is anything to find.
-    boolean isFaultComplete = session.hasInjectedAll() || !session.drill().needsTerminal();
-    return (isOnCall && isFaultComplete && !pages().isEmpty())
+    return (isOnCall && isPagedForFault())
         || !session.drill().asksFor(Standard.Timed.class)
         || status.tasks().stream()
             .filter(task -> task.task().standard() instanceof Standard.Timed)
             .map(TaskState::givenMicros)
             .anyMatch(
                 given -> given != null && (!isOnCall || status.nowMicros() - given >= PAGE_MICROS));
+  }
+
+  /** A busy machine may raise an alert before there is anything to find. */
+  private boolean isPagedForFault() {
+    DrillProgress progress = session.reducer().progress();
+    return progress != null
+        && !progress.malfunctions().isEmpty()
+        && (session.hasInjectedAll() || !session.drill().needsTerminal())
+        && pages().stream()
+            .anyMatch(page -> page.raisedMicros() >= progress.malfunctions().getFirst().atMicros());
   }
 
   /** An alarm that comes and goes pages again only after it was acknowledged. */

@@ -56,6 +56,7 @@ final class TaskSheet {
   private void addHead(List<AlarmLine> pages) {
     add("", Text.of(ShellMsg.HEAD, status.title(), ProgressFormatter.describeState(status)));
     pages.forEach(page -> add("", Pager.describe(page)));
+    Optional.ofNullable(status.outstanding().busyMachine()).ifPresent(note -> add("", note));
     lines.add(status.story().in(messages.language()));
   }
 

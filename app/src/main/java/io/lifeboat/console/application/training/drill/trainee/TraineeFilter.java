@@ -186,6 +186,7 @@ public record TraineeFilter(
           Fact.ClusterStopped _,
           Fact.FactsDropped _,
           Fact.MachinePaused _,
+          Fact.MachineBusy _,
           Fact.NodeStarting _,
           Fact.NodeStarted _,
           Fact.NodeStartRefused _,

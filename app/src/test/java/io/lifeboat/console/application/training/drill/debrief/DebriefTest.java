@@ -5,12 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.model.HistoryOrigin;
+import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.TroubleSign;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillRun;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DebriefTest {
   private static final NodeId N3 = NodeId.of(3);
@@ -70,5 +79,75 @@ class DebriefTest {
     assertThat(Messages.strict(Language.ENGLISH).format(Lesson.of(debrief).getFirst().heading()))
         .isEqualTo("Not met: The cluster can lose one node");
     assertThat(debrief.score().times().restoreMicros()).isNull();
+  }
+
+  private static DrillRun served(DrillRun run, long notKnown) {
+    return run.calm(1)
+        .requests(
+            new RequestCounts(100, 100 - notKnown, 0, 0, 0, notKnown, 0),
+            new Latencies(Map.of(400L, 100 - notKnown)));
+  }
+
+  private static List<String> english(List<Text> texts) {
+    return texts.stream().map(Messages.strict(Language.ENGLISH)::format).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "0 | 10 | Clients waiting for slow answers: 8.0 s",
+        "1 | 10 | Clients without service: 3.0 s; Clients waiting for slow answers: 5.0 s",
+        "1 | 1 | Clients without service: 3.5 s"
+      })
+  void slowAnswersAreNoTimeWithoutService(long notKnown, int shortGaps, String expected) {
+    DrillRun run = broken("disk-slow", N3);
+    for (int gap = 0; gap <= shortGaps; gap++) {
+      long ms = gap == 0 ? 3_000 : 500;
+      run.tell(new Fact.ServiceUnavailable(run.records().getLast().atMicros()))
+          .pause(ms - 2)
+          .tell(new Fact.ServiceAvailable(ms));
+    }
+    Debrief debrief = finish(served(run, notKnown));
+
+    assertThat(english(DrillFormatter.times(debrief.drill(), debrief.score().times())))
+        .filteredOn(line -> line.startsWith("Clients"))
+        .containsExactly(expected.split("; "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "panic wait diagnose remove, true",
+    "panic wait remove diagnose, true",
+    "diagnose panic wait remove, false",
+    "panic remove diagnose, false",
+    "remove panic diagnose, false"
+  })
+  void exitThatTraineeCausedIsNoEvidence(String steps, boolean isEvidence) {
+    DrillRun run = broken("file-damage", N3);
+    for (String step : steps.split(" ", -1)) {
+      switch (step) {
+        case "panic" ->
+            run.tell(new Fact.OutputSampled(N3, TroubleSign.EXIT_REASON, "grep", List.of("panic")));
+        case "diagnose" -> run.diagnosis(MalfunctionKind.FILE_DAMAGE, 3);
+        case "remove" -> run.voters(1, 2);
+        default -> run.calm(4);
+      }
+    }
+
+    assertThat(finish(run).reasons().transcript().contains("panic")).isEqualTo(isEvidence);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, lacked none of, 没有丢失", "1, lacked one of, 丢失了 1 次", "17, lacked 17 of, 丢失了 17 次"})
+  void recoverySaysHowManyWritesWereLost(long lost, String english, String chinese) {
+    DrillRun run = served(broken("disk-wiped", N3), 0);
+    run.tell(new Fact.HistoryRestarted(NodeId.of(1), HistoryOrigin.SURVIVOR));
+    assertThat(english(Debrief.of(run.fold(), run.course()).account()))
+        .noneMatch(line -> line.contains("lacked"));
+
+    Text last = finish(run.tell(new Fact.HistoryResumed(lost))).account().getLast();
+    assertThat(english(List.of(last)).getFirst()).contains(english, "not known");
+    assertThat(Messages.strict(Language.CHINESE).format(last)).contains(chinese);
   }
 }
