@@ -144,6 +144,10 @@ public final class PlayedCluster implements Cluster {
     return new Submission(id, CompletableFuture.completedStage(Outcome.Ok.PLAIN));
   }
 
+  public synchronized void tell(Fact fact) {
+    tell(fact, null);
+  }
+
   private void tell(Fact fact, CommandId cause) {
     FactRecord record =
         new FactRecord(told.size() + 1L, nowMicros.getAsLong(), FactRecord.CONDUCTOR, cause, fact);

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class DrillFormatter {
   private static final double MICROS_PER_SECOND = 1e6;
   private static final double MS_PER_SECOND = 1e3;
-  private static final long LEAST_SLOW_MICROS = 2_000_000;
   private static final KeysByName<DrillEnd> ENDS =
       KeysByName.of(DrillEnd.class, DrillMsg.class, "end-*");
   private static final KeysByName<Diagnosis.Verdict> VERDICTS =
@@ -123,13 +122,9 @@ public final class DrillFormatter {
     if (drill.tasks().stream().anyMatch(task -> task.standard().isRecovery())) {
       lines.add(time(DrillMsg.TIME_RESTORE, times.restoreMicros()));
     }
-    // The gap of a quick election is no slow answer.
-    long slow =
-        drill.isAboutOverload() || times.slowMicros() < LEAST_SLOW_MICROS ? 0 : times.slowMicros();
+    long slow = drill.isAboutOverload() ? 0 : times.slowMicros();
     DrillMsg outage = drill.isAboutOverload() ? DrillMsg.TIME_OUTAGE : DrillMsg.TIME_UNSERVED;
-    if (slow == 0 || slow < times.unservedMicros()) {
-      lines.add(Text.of(outage, (times.unservedMicros() - slow) / MICROS_PER_SECOND));
-    }
+    lines.add(Text.of(outage, (times.unservedMicros() - slow) / MICROS_PER_SECOND));
     if (slow > 0) {
       lines.add(Text.of(DrillMsg.TIME_SLOW, slow / MICROS_PER_SECOND));
     }

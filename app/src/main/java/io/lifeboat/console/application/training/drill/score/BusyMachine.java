@@ -19,8 +19,11 @@ import java.util.Set;
 public record BusyMachine(long firstMicros, long lastMicros, long totalMs) {
   static final BusyMachine NEVER = new BusyMachine(Long.MAX_VALUE, Long.MIN_VALUE, 0);
 
-  /** Slow answers stay in the recent figures for some seconds, and a load comes in waves. */
-  private static final long AFTEREFFECT_MICROS = 10_000_000;
+  /**
+   * A scheduler favours the sleeping thread that measures, so even a steady load shows only now and
+   * then.
+   */
+  private static final long AFTEREFFECT_MICROS = 30_000_000;
 
   BusyMachine next(FactRecord record) {
     return record.fact() instanceof Fact.MachineBusy busy

@@ -1,6 +1,5 @@
 package io.lifeboat.console.application.training.drill.score;
 
-import io.lifeboat.console.application.state.RecentService;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param endedMicros the length of all outages that are over
  * @param excusedMicros the part of it that costs no points
- * @param shortMicros the part of it in gaps so short that no request became overdue
  * @param sinceMicros the start of the current outage, or null
  * @param blamedMicros the last moment without a quorum, or at which the trainee disturbed the
  *     service
@@ -21,12 +19,11 @@ import org.jspecify.annotations.Nullable;
 record Outages(
     long endedMicros,
     long excusedMicros,
-    long shortMicros,
     @Nullable Long sinceMicros,
     long blamedMicros,
     long writesRefusedMicros,
     List<Period> latest) {
-  static final Outages NONE = new Outages(0, 0, 0, null, Long.MIN_VALUE, 0, List.of());
+  static final Outages NONE = new Outages(0, 0, null, Long.MIN_VALUE, 0, List.of());
 
   /** A cluster that has not recovered by itself after this time needs help. */
   private static final long MAX_STALL_MICROS = 15_000_000;
@@ -42,13 +39,7 @@ record Outages(
     return sinceMicros != null
         ? this
         : new Outages(
-            endedMicros,
-            excusedMicros,
-            shortMicros,
-            micros,
-            blamedMicros,
-            writesRefusedMicros,
-            latest);
+            endedMicros, excusedMicros, micros, blamedMicros, writesRefusedMicros, latest);
   }
 
   Outages endedAt(long micros, long lengthMicros) {
@@ -56,21 +47,19 @@ record Outages(
         new ArrayList<>(latest.subList(latest.size() < KEPT ? 0 : 1, latest.size()));
     next.add(new Period(sinceMicros == null ? micros : sinceMicros, micros));
     long excused = excusedMicros(lengthMicros);
-    long gaps = shortMicros + (lengthMicros < RecentService.OVERDUE_MICROS ? lengthMicros : 0);
     return new Outages(
-        endedMicros + lengthMicros, excused, gaps, null, blamedMicros, writesRefusedMicros, next);
+        endedMicros + lengthMicros, excused, null, blamedMicros, writesRefusedMicros, next);
   }
 
   Outages blamedAt(long micros) {
     return new Outages(
-        endedMicros, excusedMicros, shortMicros, sinceMicros, micros, writesRefusedMicros, latest);
+        endedMicros, excusedMicros, sinceMicros, micros, writesRefusedMicros, latest);
   }
 
   Outages withWritesRefusedFor(long micros) {
     return new Outages(
         endedMicros,
         excusedMicros,
-        shortMicros,
         sinceMicros,
         blamedMicros,
         writesRefusedMicros + micros,

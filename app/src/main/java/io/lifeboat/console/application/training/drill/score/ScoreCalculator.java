@@ -1,9 +1,13 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.CommandText;
+import io.lifeboat.console.application.state.timeline.ClientAvailability;
+import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.CommandNames;
@@ -319,13 +323,27 @@ public final class ScoreCalculator {
             : 0);
   }
 
-  /** If no request went unserved, even a long gap between two answers was only a wait. */
+  /** A gap between two answers was only a wait if all its requests were answered in the end. */
   private static long slowMicros(DrillProgress progress) {
-    RequestCounts before = progress.left().start().client().account().total().counts();
-    RequestCounts now = progress.left().state().client().account().total().counts();
-    return now.answered() > before.answered() && now.notServed() == before.notServed()
-        ? progress.outages().endedMicros()
-        : progress.outages().shortMicros();
+    ConsoleState state = progress.left().state();
+    ServiceAccount account = state.client().account();
+    DrillTime time = progress.time();
+    if (progress.end() == null || !account.knowsDueTimes()) {
+      return 0;
+    }
+    long slow = 0;
+    for (Interval<ClientAvailability> gap :
+        state.timeline().clients().within(time.begunMicros(), time.nowMicros())) {
+      long from = Math.max(time.begunMicros(), gap.fromMicros());
+      long to = gap.endMicros(time.nowMicros());
+      RequestCounts due = account.between(from - ServiceAccount.SLOT_MICROS, to).counts();
+      if (gap.value() == ClientAvailability.UNAVAILABLE
+          && due.answered() > 0
+          && due.answered() == due.due()) {
+        slow += time.holds().elapsedMicros(from, to);
+      }
+    }
+    return Math.min(slow, progress.unservedMicros(time.nowMicros()));
   }
 
   private static @Nullable Long elapsedMicros(

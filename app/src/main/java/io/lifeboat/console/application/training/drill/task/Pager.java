@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides which alarms page a trainee, and what is new since the trainee was last notified. */
 public final class Pager {
@@ -86,10 +87,10 @@ public final class Pager {
     List<AlarmLine> waiting = unacknowledged();
     Set<AlarmKey> known = announcedPages;
     announcedPages = waiting.stream().map(AlarmLine::key).collect(Collectors.toSet());
-    return waiting.stream()
-        .filter(line -> !known.contains(line.key()))
-        .map(Pager::describe)
-        .toList();
+    List<Text> news =
+        waiting.stream().filter(line -> !known.contains(line.key())).map(Pager::describe).toList();
+    Text busy = news.isEmpty() ? null : session.status().outstanding().busyMachine();
+    return Stream.concat(news.stream(), Stream.ofNullable(busy)).toList();
   }
 
   public List<Text> takeNewTasks() {

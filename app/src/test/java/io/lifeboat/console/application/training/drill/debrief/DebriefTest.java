@@ -82,10 +82,9 @@ class DebriefTest {
   }
 
   private static DrillRun served(DrillRun run, long notKnown) {
-    return run.calm(1)
-        .requests(
-            new RequestCounts(100, 100 - notKnown, 0, 0, 0, notKnown, 0),
-            new Latencies(Map.of(400L, 100 - notKnown)));
+    return run.requests(
+        new RequestCounts(100, 100 - notKnown, 0, 0, 0, notKnown, 0),
+        new Latencies(Map.of(400L, 100 - notKnown)));
   }
 
   private static List<String> english(List<Text> texts) {
@@ -96,19 +95,19 @@ class DebriefTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "0 | 10 | Clients waiting for slow answers: 8.0 s",
+        "0 | 10 | Clients without service: 0.0 s; Clients waiting for slow answers: 8.0 s",
         "1 | 10 | Clients without service: 3.0 s; Clients waiting for slow answers: 5.0 s",
-        "1 | 1 | Clients without service: 3.5 s"
+        "1 | 1 | Clients without service: 3.0 s; Clients waiting for slow answers: 0.5 s"
       })
   void slowAnswersAreNoTimeWithoutService(long notKnown, int shortGaps, String expected) {
     DrillRun run = broken("disk-slow", N3);
     for (int gap = 0; gap <= shortGaps; gap++) {
       long ms = gap == 0 ? 3_000 : 500;
-      run.tell(new Fact.ServiceUnavailable(run.records().getLast().atMicros()))
-          .pause(ms - 2)
-          .tell(new Fact.ServiceAvailable(ms));
+      run.pause(500).script(new LogbookCommand.WriteNote("a gap starts", false));
+      run.tell(new Fact.ServiceUnavailable(run.records().getLast().atMicros()));
+      served(run, gap == 0 ? notKnown : 0).pause(ms - 253).tell(new Fact.ServiceAvailable(ms));
     }
-    Debrief debrief = finish(served(run, notKnown));
+    Debrief debrief = finish(run);
 
     assertThat(english(DrillFormatter.times(debrief.drill(), debrief.score().times())))
         .filteredOn(line -> line.startsWith("Clients"))
@@ -141,7 +140,7 @@ class DebriefTest {
   @ParameterizedTest
   @CsvSource({"0, lacked none of, 没有丢失", "1, lacked one of, 丢失了 1 次", "17, lacked 17 of, 丢失了 17 次"})
   void recoverySaysHowManyWritesWereLost(long lost, String english, String chinese) {
-    DrillRun run = served(broken("disk-wiped", N3), 0);
+    DrillRun run = served(broken("disk-wiped", N3).calm(1), 0);
     run.tell(new Fact.HistoryRestarted(NodeId.of(1), HistoryOrigin.SURVIVOR));
     assertThat(english(Debrief.of(run.fold(), run.course()).account()))
         .noneMatch(line -> line.contains("lacked"));

@@ -66,7 +66,7 @@ class BusyMachineTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, 0, true", "false, 0, false", "true, 11, false"})
+  @CsvSource({"true, 0, true", "false, 0, false", "true, 31, false"})
   void shortStallsAreExcusedOnlyWhileMachineIsBusy(
       boolean wasBusy, int secondsAgo, boolean isMitigated) {
     DrillRun run = afterHandover("link-slow", "n1");
@@ -107,7 +107,7 @@ class BusyMachineTest {
     DrillRun run = answerIn(DrillRun.begun().calm(1), 5);
     assertThat(note(run)).isNull();
     assertThat(note(run.tell(BUSY).calm(1).tell(BUSY))).isNotNull();
-    assertThat(note(run.calm(11))).isNull();
+    assertThat(note(run.calm(31))).isNull();
 
     Text last = Debrief.of(run.fold(), run.course()).account().getLast();
     assertThat(Messages.strict(Language.ENGLISH).format(last)).contains("busy for 2 s");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.terminal.TerminalReply;
 import io.lifeboat.console.application.terminal.TerminalReply.Result;
@@ -186,6 +187,18 @@ class TaskServiceTest {
     assertThat(pager.takeNewPages()).isEmpty();
     assertThat(pager.takeNewTasks()).hasSize(4);
     assertThat(pager.takeNewTasks()).isEmpty();
+  }
+
+  @Test
+  void busyMachineIsNamedOnSheetAndWithNewPages() {
+    start(DRILL);
+    assertThat(task("").output()).doesNotContain("computer is busy");
+    cluster.tell(new Fact.MachineBusy(400, 1_000));
+    passUntil(() -> task("").output().contains("computer is busy"));
+
+    Pager pager = new Pager(session, () -> session.reducer().traineeState());
+    assertThat(ENGLISH.format(pager.takeNewPages().getLast())).contains("computer is busy");
+    assertThat(pager.takeNewPages()).isEmpty();
   }
 
   @Test
