@@ -142,6 +142,7 @@ class MisstepsTest {
   void newClusterCountsUnlessItIsTheSolution(String drill, boolean fails) {
     DrillRun run =
         guess(DrillRun.begunOnEtcd(BuiltInDrills.load(drill).text()))
+            .tell(new Fact.MembersSetUp("3.4.23", "data", List.of()))
             .tell(new Fact.HistoryRestarted(NodeId.of(1), HistoryOrigin.SURVIVOR))
             .elects(1, 2);
 
