@@ -58,9 +58,11 @@ different_data() {
   answer file-damage "$odd" && replace "$odd"
 }
 
-page=$(lifeboat task ack)
+lifeboat task ack
 status=$(all endpoint status)
-lifeboat status
+console=$(lifeboat status)
+echo "$console"
+page=$(sed -n '/^Alarms:/,$p' <<<"$console" | grep -v Cleared)
 leader=$(members '/, true, /')
 leaderless=$(members '/no leader/')
 healthy=$(members '!/, true, |no leader/' | head -1)

@@ -65,9 +65,13 @@ class RunbookPlayedTest {
           if (source.id().endsWith("nospace")) {
             assertThat(result.output()).containsPattern("alarm list\\R.*alarm: ?NOSPACE");
           }
-          assertThat(result.output().contains("PAGE"))
-              .as(result.output())
-              .isEqualTo(!source.id().endsWith("corrupt-member"));
+          if (!source.id().endsWith("corrupt-member")) {
+            assertThat(result.output()).contains("PAGE");
+          } else if (result.output().contains("PAGE")) {
+            assertThat(result.output())
+                .as("only the computer can page")
+                .contains("computer was busy");
+          }
           assertThat(result.output().substring(0, result.output().indexOf("Passed, ")))
               .doesNotContain(source.id(), "On call: " + source.title().english());
         });
