@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Follows docs/operating/etcd-runbook.md, and knows nothing but the page.
 state() { p | grep " $1$" | cut -c1; }
-version_seconds() { for _ in 1 2 3 4 5; do c "$(url "$1")/version" -o /dev/null -w '%{time_total}\n'; sleep 0.1; done | sort -n | sed -n 3p; }
 quick_flushes() { c "$(url "$1")/metrics" | grep '^etcd_disk_wal_fsync.*"0.128"'; }
 move_leader() { retry all move-leader "$(id_of "$healthy")"; }
 
@@ -9,7 +8,7 @@ slow_requests() {
   move_leader
   before=$(quick_flushes "$leader")
   sleep 3
-  if awk "BEGIN {exit !($(version_seconds "$leader") > $(version_seconds "$healthy") + 0.1)}"; then
+  if for _ in 1 2 3 4 5; do state "$leader"; sleep 0.1; done | grep -q T; then
     answer host-starved "$leader" && replace "$leader"
   elif [ "$before" = "$(quick_flushes "$leader")" ]; then
     answer slow-disk "$leader" && replace "$leader"
