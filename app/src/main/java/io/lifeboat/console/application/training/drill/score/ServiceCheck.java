@@ -80,9 +80,13 @@ final class ServiceCheck {
   /** Unless the load fits the capacity, shedding the other requests is the cure. */
   private static Optional<Finding> findLosses(DrillProgress progress, ConsoleState state) {
     RecentService all = RecentService.of(state);
-
+    RecentService needed =
+        progress.left().isOverloaded() ? all.only(RequestPriority.CRITICAL) : all;
+    // A request that still waits for a busy machine is late, and not lost.
     double percent =
-        (progress.left().isOverloaded() ? all.only(RequestPriority.CRITICAL) : all).servedPercent();
+        BusyMachine.excusesSlowAnswers(state, progress)
+            ? needed.ended().counts().answeredPercent()
+            : needed.servedPercent();
     return percent < LEAST_SERVED_PERCENT
         ? Optional.of(Finding.open(ChecklistMsg.PARTLY_SERVED, all.servedPercent()))
         : Optional.empty();

@@ -80,6 +80,25 @@ class BusyMachineTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "n1, true, 0, true",
+    "n1, false, 0, false",
+    "n1, true, 2, false",
+    "n2, true, 0, false"
+  })
+  void waitingRequestsAreExcusedButFailedOnesAreNot(
+      String faulty, boolean isBusy, int failed, boolean isServed) {
+    DrillRun run = afterHandover("link-slow", faulty);
+    for (int i = 0; i < 20; i++) {
+      (isBusy ? run.tell(BUSY) : run)
+          .requests(new RequestCounts(5, 3, 0, 0, failed, 0, 0), new Latencies(Map.of(400L, 3L)));
+    }
+
+    assertThat(ServiceCheck.findObstacle(run.course(), run.fold().actualState()).isEmpty())
+        .isEqualTo(isServed);
+  }
+
+  @ParameterizedTest
   @CsvSource({"true, true, true", "false, true, false", "true, false, false"})
   void earlyAlarmCountsIfAcknowledgedAfterFaultOnBusyMachine(
       boolean isBusy, boolean isAfterFault, boolean counts) {
