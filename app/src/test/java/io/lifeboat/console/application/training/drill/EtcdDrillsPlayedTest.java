@@ -343,6 +343,23 @@ class EtcdDrillsPlayedTest {
         });
   }
 
+  /** The pause outlasts the time for which the tasks must hold, so that they are finished. */
+  @Test
+  @Tag("exclusive")
+  void correctedRestoreEarnsFullPoints() {
+    String lines =
+        """
+        on 1 snapshot save s.db
+        await_migration
+        stop_all
+        if can_bump; then (can_bump() { false; }; for n in 1 2 3; do restore $n s.db; done); retry all endpoint health; sleep 10; stop_all; rm -r "$LIFEBOAT_DATA"/n?-r; fi
+        for n in 1 2 3; do restore $n s.db; done
+        """;
+    checkAll(
+        List.of(new Script("etcd-snapshot", lines, "started a new cluster from a snapshot")),
+        EtcdDrillsPlayedTest::assertSolves);
+  }
+
   @Test
   void pressingSuggestedButtonsNeverPasses() {
     assertWithoutTerminal(ModelTrainee.Order.NEVER_DIAGNOSES, score -> !score.passed());

@@ -97,7 +97,7 @@ final class DataCheck {
   }
 
   /** Only a restore can raise the revision, and another one can still do that. */
-  private static Optional<Finding> findSetBack(ConsoleState state) {
+  static Optional<Finding> findSetBack(ConsoleState state) {
     ExternalState store = state.run().deployment().external();
     return Optional.ofNullable(store.setBack())
         .filter(_ -> store.origin() == HistoryOrigin.SNAPSHOT)

@@ -149,7 +149,9 @@ public final class DrillReducer {
       List<TaskState> recovery =
           tasks.stream().filter(task -> task.task().standard().isRecovery()).toList();
       boolean isCured = !recovery.isEmpty() && recovery.stream().allMatch(TaskState::isCompleted);
-      return drill.goals() == null || (!malfunctions.isEmpty() && !isCured);
+      boolean needsAnotherRestore = DataCheck.findSetBack(left.state()).isPresent();
+      return drill.goals() == null
+          || (!malfunctions.isEmpty() && (!isCured || needsAnotherRestore));
     }
 
     /** Whether a fault of the drill never appeared, so that there is no score. */
