@@ -51,18 +51,23 @@ final class MarginCheck {
               .requiredIf(progress.asksForRecovery());
     }
     int marginAfterFaults = progress.left().struckMargin();
-    return describeShortfall(service, requiredMargin)
+    return describeShortfall(state, requiredMargin)
         .causedBy(findActionsThatTookNodesOut(progress, state))
         .requiredIf(progress.asksForRecovery() || service.margin() < marginAfterFaults);
   }
 
-  private static Finding describeShortfall(ServiceState service, int requiredMargin) {
+  private static Finding describeShortfall(ConsoleState state, int requiredMargin) {
+    ServiceState service = state.service();
     if (service.available() < service.voters()) {
       return Finding.open(ChecklistMsg.MEMBERS_MISSING, service.available(), service.voters());
     }
-    return service.voters() <= 2 * requiredMargin
+    if (service.voters() > 2 * requiredMargin) {
+      return Finding.open(ChecklistMsg.MEMBERS_UNLINKED);
+    }
+    List<NodeId> learners = state.members().learners().stream().sorted().toList();
+    return learners.isEmpty()
         ? Finding.open(ChecklistMsg.MEMBERS_TOO_FEW, service.voters(), 2 * requiredMargin + 1)
-        : Finding.open(ChecklistMsg.MEMBERS_UNLINKED);
+        : Finding.open(ChecklistMsg.MEMBERS_NOT_PROMOTED, learners);
   }
 
   /** The unnecessary actions whose nodes are still missing. */

@@ -87,7 +87,7 @@ class VersionLessonsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3.4.23, the way back is the snapshot,",
+    "3.4.23, the simple way back is the snapshot,",
     "3.5.31, downgrade enable 3.5, 3.5.32 or later before an upgrade to 3.6",
     "3.5.32, downgrade enable 3.5,",
     "3.6.10, downgrade enable 3.6, 3.6.11 or later before an upgrade to 3.7",

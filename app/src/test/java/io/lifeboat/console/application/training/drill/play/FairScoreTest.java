@@ -243,6 +243,19 @@ class FairScoreTest {
     assertThat(verdict(run)).contains("has 2 voters, and needs 3");
   }
 
+  @Test
+  void forgottenPromotionIsNamed() {
+    List<Member> left =
+        List.of(
+            new Member(N2, MemberType.VOTER),
+            new Member(N3, MemberType.VOTER),
+            new Member(NodeId.of(4), MemberType.PROMOTABLE));
+    DrillRun run =
+        DrillRun.begun().leaderDies().tell(new Fact.ConfigurationChanged(N2, 40, 2, left));
+
+    assertThat(verdict(run)).contains("n4 must still be promoted");
+  }
+
   /** Meets the checklist, but no task is given. */
   private static DrillRun unasked(DrillRun run) {
     return run.leaderDies().diagnosis(NODE_KILLED, 1).starts(1);
