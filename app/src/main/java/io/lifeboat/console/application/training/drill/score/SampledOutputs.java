@@ -41,10 +41,10 @@ public record SampledOutputs(List<Sample> samples, Set<NodeId> removed) {
   }
 
   SampledOutputs with(Fact.OutputSampled output, long atMicros, List<StartedMalfunction> started) {
+    boolean isDiagnosed = started.stream().allMatch(each -> each.diagnosedMicros() != null);
     // A member that exits only after the diagnosis did not lead to it.
     if (removed.contains(output.node())
-        || (output.sign() == TroubleSign.EXIT_REASON
-            && started.stream().allMatch(each -> each.diagnosedMicros() != null))) {
+        || (output.sign() == TroubleSign.EXIT_REASON && isDiagnosed)) {
       return this;
     }
     List<Sample> next = new ArrayList<>(samples);
@@ -52,6 +52,7 @@ public record SampledOutputs(List<Sample> samples, Set<NodeId> removed) {
     next.add(new Sample(atMicros, output));
     boolean isCounting =
         COUNTERS.contains(output.sign())
+            && !isDiagnosed
             && atMicros - started.getFirst().atMicros() < COUNTED_MICROS;
     return !isKnown || isCounting ? new SampledOutputs(next, removed) : this;
   }
@@ -84,6 +85,9 @@ public record SampledOutputs(List<Sample> samples, Set<NodeId> removed) {
             .map(Sample::output)
             .filter(each -> each.sign() == sign)
             .sorted(Comparator.comparing(Fact.OutputSampled::node));
+    if (sign == TroubleSign.RAISED_ALARM) {
+      return all.limit(1); // Any member lists the alarms of all.
+    }
     return sign == TroubleSign.WRONG_VALUE || sign == TroubleSign.ROUND_TRIPS
         ? all
         : all.filter(

@@ -137,6 +137,21 @@ class DebriefTest {
     assertThat(finish(run).reasons().transcript().contains("panic")).isEqualTo(isEvidence);
   }
 
+  @Test
+  void fullStoreIsShownByAnyMembersAlarmAndByItsSizeBeforeTheRepair() {
+    DrillRun run =
+        broken("quota-exceeded", N3)
+            .tell(
+                new Fact.OutputSampled(
+                    NodeId.of(1), TroubleSign.RAISED_ALARM, "list", List.of("NOSPACE")))
+            .tell(new Fact.OutputSampled(N3, TroubleSign.STORE_SIZE, "grep", List.of("full")));
+    run.diagnosis(MalfunctionKind.QUOTA_EXCEEDED, 3);
+    run.tell(new Fact.OutputSampled(N3, TroubleSign.STORE_SIZE, "grep", List.of("empty")));
+
+    assertThat(finish(run).reasons().transcript())
+        .containsExactly("$ list", "NOSPACE", "$ grep", "full");
+  }
+
   @ParameterizedTest
   @CsvSource({"0, lacked none of, 没有丢失", "1, lacked one of, 丢失了 1 次", "17, lacked 17 of, 丢失了 17 次"})
   void recoverySaysHowManyWritesWereLost(long lost, String english, String chinese) {
