@@ -51,7 +51,6 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
       case Standard.Restore _, Standard.ValuesRight _ -> checkService();
       case Standard.Mitigate asks ->
           checkService()
-              .filter(_ -> !BusyMachine.excusesSlowAnswers(now, progress))
               .or(() -> ServiceCheck.findObstacle(progress, now).map(Checklist.Finding::detail))
               .or(() -> asks.mostMs() == 0 ? Optional.empty() : checkLatency(asks.mostMs()))
               .or(
@@ -114,7 +113,11 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
 
   private Optional<Text> checkService() {
     ServiceStatus status = now.service().status();
-    return status == ServiceStatus.DEGRADED
+    boolean isOnlySlow =
+        status != ServiceStatus.UP
+            && BusyMachine.excusesSlowAnswers(now, progress)
+            && ServiceCheck.findObstacle(progress, now).isEmpty();
+    return status == ServiceStatus.DEGRADED || isOnlySlow
         ? require(!external().refusesWrites(), ChecklistMsg.WRITES_REFUSED)
         : require(status == ServiceStatus.UP, DrillMsg.MISSING_SERVICE);
   }

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill.score;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand.BeginMalfunction;
+import io.lifeboat.cluster.command.LogbookCommand.WriteNote;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.NodeId;
@@ -13,6 +14,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.DrillRun;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.play.Outstanding;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +97,23 @@ class BusyMachineTest {
     }
 
     assertThat(ServiceCheck.findObstacle(run.course(), run.fold().actualState()).isEmpty())
+        .isEqualTo(isServed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0, true", "false, 0, false", "true, 1500, false"})
+  void shortStallOnBusyMachineHoldsUpNoRecovery(boolean isBusy, int stallMs, boolean isServed) {
+    DrillRun run = answerIn(afterHandover("link-slow", "n1"), 150);
+    (isBusy ? run.tell(BUSY) : run)
+        .tell(new Fact.ServiceUnavailable(run.records().getLast().atMicros()))
+        .pause(stallMs)
+        .script(new WriteNote("now", false));
+    Standard.Timed margin = new Standard.Margin(0, 0);
+
+    assertThat(
+            new TaskConditions(run.fold().actualState(), run.course())
+                .findMissing(margin)
+                .isEmpty())
         .isEqualTo(isServed);
   }
 
