@@ -65,6 +65,7 @@ class ComparisonPanelTest extends GuiTest {
     assertThat(textOf("compare-acknowledged-low")).isEqualTo("1,600");
     assertThat(textOf("compare-recovered-low")).isEqualTo("–");
     assertThat(find("compare-recovered-low").getAccessibleText()).contains("not measured");
+    awaitFrames(); // Before its first layout, the chart has no room to number its marks.
     assertThat(find("compare-chart-low").getAccessibleText())
         .containsSubsequence(
             "low",
