@@ -2,6 +2,9 @@
 # Follows docs/operating/etcd-runbook.md, and knows nothing but the page.
 state() { p | grep " $1$" | cut -c1; }
 quick_flushes() { c "$(url "$1")/metrics" | grep '^etcd_disk_wal_fsync.*"0.128"'; }
+has_slow_links() {
+  c "$(url "$healthy")/metrics" | grep "round_trip_time_seconds_sum.*$(id_of "$1")" | awk '$2 > 0.15' | grep .
+}
 move_leader() { retry all move-leader "$(id_of "$healthy")"; }
 
 slow_requests() {
@@ -12,8 +15,10 @@ slow_requests() {
     answer host-starved "$leader" && replace "$leader"
   elif [ "$before" = "$(quick_flushes "$leader")" ]; then
     answer slow-disk "$leader" && replace "$leader"
-  else
+  elif has_slow_links "$leader" || { sleep 32; has_slow_links "$leader"; }; then
     answer link-slow "$leader"
+  else
+    different_data
   fi
 }
 
