@@ -18,4 +18,4 @@ add() {
 if etcdctl version | grep -q 'version: 3\.4\.'; then
   etcdutl() { if [ "$2" = restore ]; then etcdctl "${@:1:$#-3}"; else etcdctl "$@"; fi; }
 fi
-replace() { retry on "$healthy" member remove "$(id_of "$1")"; add n4; }
+replace() { retry on "$healthy" member remove "$(id_of "$1")"; if [ -d "$DATA/n4" ]; then add n5; else add n4; fi; }

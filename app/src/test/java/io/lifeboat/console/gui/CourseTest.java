@@ -263,6 +263,13 @@ class CourseTest extends GuiTest {
     click("drill-on-call-start");
     assertThat(opened).endsWith(OnCall.IN_CONSOLE.draw(42).id() + " 42");
 
+    click("drill-on-call-record");
+    click("drill-seed");
+    type("42");
+    shot("on-call-kinds");
+    click("drill-mixed-on-paxos");
+    assertThat(opened).endsWith("on-call-mixed-paxos-42 42");
+
     click("drill-on-call-shell");
     assertThat(isThere("shell-obstacle")).isFalse();
     click("shell-external-copy");
@@ -271,6 +278,21 @@ class CourseTest extends GuiTest {
     click("shell-embedded-copy");
     assertThat(onFx(() -> Clipboard.getSystemClipboard().getString()))
         .endsWith("lifeboat drill on-call --shell");
+  }
+
+  @Test
+  void onCallTurnsToMixedCasesAfterFivePasses() throws Exception {
+    played(
+        passed("on-call-thunderstorm"),
+        passed("on-call-empty-disk"),
+        passed("on-call-the-leader-dies"),
+        passed("on-call-now-and-then"),
+        passed("on-call-blind"));
+    openCourse();
+
+    click("drill-on-call");
+
+    assertThat(opened).singleElement().asString().startsWith("on-call-mixed-atomix-");
   }
 
   @Test

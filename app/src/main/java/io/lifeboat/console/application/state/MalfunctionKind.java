@@ -50,7 +50,9 @@ public enum MalfunctionKind {
   CERTIFICATE_EXPIRY(Family.IDENTITY, false),
   WRONG_CLOCK(Family.IDENTITY, true),
   KEY_REPLACED(Family.IDENTITY, true),
-  CONNECTIONS_REFUSED(Family.IDENTITY, false);
+  CONNECTIONS_REFUSED(Family.IDENTITY, false),
+  /** A fault that ends by itself, and leaves nothing to repair. */
+  NOTHING_LASTING(Family.PASSING, false);
 
   private static final KeysByName<MalfunctionKind> LABELS =
       KeysByName.of(MalfunctionKind.class, DrillMsg.class, "*");
@@ -68,7 +70,8 @@ public enum MalfunctionKind {
     DATA,
     DISK,
     CLIENTS,
-    IDENTITY
+    IDENTITY,
+    PASSING
   }
 
   private final Family family;
@@ -104,7 +107,8 @@ public enum MalfunctionKind {
           STORE_NEARLY_FULL,
           NODE_BEHIND,
           WRONG_RULE,
-          FORGOTTEN_SWITCH ->
+          FORGOTTEN_SWITCH,
+          NOTHING_LASTING ->
           false;
       default -> true;
     };

@@ -101,7 +101,9 @@ public abstract class DrillCommands extends BaseCommand {
         DrillHistory history = DrillHistory.in(data);
         String trainee =
             Objects.requireNonNullElse(history.nameAtStart(TraineeName.in(data), name), "");
-        seed = engine.cases().preferredSeed(seed, history.load().of(trainee).done());
+        List<DrillHistory.Attempt> done = history.load().of(trainee).done();
+        engine.adaptTo(done);
+        seed = engine.cases().preferredSeed(seed, done);
         terminal
             .out()
             .println(

@@ -33,6 +33,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -136,6 +137,7 @@ final class ShellDrill {
   private void printHeader(DrillStatus status, Pager pager, ShellEnvironment environment) {
     out.println();
     pager.takeNewPages().forEach(this::print);
+    Optional.ofNullable(status.outstanding().complaint()).ifPresent(this::print);
     if (choice.drill().isOnCall()) {
       printStory();
     }

@@ -67,6 +67,17 @@ class DrillCommandTest extends ConsoleCommandTest {
   }
 
   @Test
+  void mixedCaseRunsOnAnyEngineAndOnlyOnCall() {
+    assertThat(execute("drill", "on-call", "--mixed", "--engine", "paxos")).isEqualTo(OPENED);
+    long seed = opened.getFirst().drill().seed();
+    assertThat(out.toString()).contains("on-call --seed " + seed + " --engine paxos --mixed");
+    assertThat(opened.getFirst().drill().drill().id()).isEqualTo("on-call-mixed-paxos-" + seed);
+
+    assertThat(execute("drill", "thunderstorm", "--mixed")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("on-call --mixed");
+  }
+
+  @Test
   void listsAllDrillsWithGrade() {
     assertThat(execute("drills", "--lang", "en")).isZero();
     assertThat(out.toString().lines())

@@ -44,7 +44,7 @@ class RunbookPlayedTest {
         .forEach(Programs::assumeInstalled);
   }
 
-  private static String runbook() throws IOException {
+  static String runbook() throws IOException {
     return ShellPlay.runbookFunctions() + ShellPlay.script("follow-runbook.sh");
   }
 
@@ -96,7 +96,7 @@ class RunbookPlayedTest {
             + "exit; }\n";
     playAll(
         Drill::asksForDiagnosis,
-        runbook().replace("\npage=", "\n" + restart + "page="),
+        runbook().replace("\nuntil is_named", "\n" + restart + "until is_named"),
         (_, result) -> ShellPlay.assertNotPassed(result));
   }
 

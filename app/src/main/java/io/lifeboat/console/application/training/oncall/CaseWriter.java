@@ -58,41 +58,48 @@ final class CaseWriter {
     }
     String id = source.idOnCall();
     try {
-      Located document = Located.parse(id, text);
-      BilingualText complaint =
-          ObjectReader.strictly(
-              id,
-              mistakes ->
-                  BilingualText.read(
-                      ObjectReader.of(document, DrillParser.SHAPE, mistakes),
-                      DrillParser.COMPLAINT));
+      Drill permuted = DrillParser.parse(id, text);
       file.put("id", id).put("conceal", "cause");
       // The title of an incident names its real cause, which may lie deeper than the case shows.
       OnCallMsg title = source.isIncident() ? OnCallMsg.REVEALED_INCIDENT : OnCallMsg.REVEALED;
-      file.set("title", BilingualText.of(Text.of(title, source.title())).toJson());
-      file.set(
-          "story",
-          BilingualText.of(
-                  Text.of(
-                      source.needsTerminal() ? OnCallMsg.STORY_IN_TERMINAL : OnCallMsg.STORY,
-                      complaint,
-                      String.valueOf(seed)))
-              .toJson());
+      file.set("title", BilingualText.of(Text.of(title, permuted.title())).toJson());
+      file.set("story", BilingualText.of(story(permuted, seed)).toJson());
       JsonNode mitigation = file.path(DrillParser.MITIGATION.name());
-      file.set("tasks", NeutralTasks.of(DrillParser.parse(id, text), seed, mitigation));
+      file.set("tasks", NeutralTasks.of(permuted, seed, mitigation));
       int teamMs = mitigation.isMissingNode() ? TEAM_MS : TEAM_WITH_MITIGATION_MS;
       file.path("malfunctions")
           .findParents("repairedAfterMs")
           .forEach(malfunction -> ((ObjectNode) malfunction).put("repairedAfterMs", teamMs));
-      // The tasks for which the steps of the cure waited are gone.
-      file.path("cure")
-          .findParents("task")
+      // The tasks for which the steps of a plain cure waited are gone.
+      file.path("cure").findParents("task").stream()
+          .filter(_ -> !isMixture(source))
           .forEach(step -> ((ObjectNode) step).put("task", NeutralTasks.RECOVERY));
       file.withObjectProperty("limits").put("timeMs", NeutralTasks.timeMs(source));
       return DrillParser.parse(id, file.toString());
     } catch (BadScenarioException e) {
       throw new IllegalStateException(id, e);
     }
+  }
+
+  static boolean isMixture(Drill source) {
+    return source.id().startsWith(Drill.MIXED);
+  }
+
+  /** The story of a mixture is its change log. Its complaint follows from the run. */
+  private static Text story(Drill source, long seed) throws BadScenarioException {
+    Text tools = Text.of(source.needsTerminal() ? OnCallMsg.TOOLS_IN_TERMINAL : OnCallMsg.TOOLS);
+    if (isMixture(source)) {
+      return Text.of(OnCallMsg.STORY_MIXED, source.story(), tools, String.valueOf(seed));
+    }
+    Located document = Located.parse(source.id(), source.text());
+    BilingualText complaint =
+        ObjectReader.strictly(
+            source.id(),
+            mistakes ->
+                BilingualText.read(
+                    ObjectReader.of(document, DrillParser.SHAPE, mistakes), DrillParser.COMPLAINT));
+    return Text.of(
+        OnCallMsg.STORY, Text.of(OnCallMsg.CUSTOMER, complaint), tools, String.valueOf(seed));
   }
 
   /** Neither TLS nor a flag may tell the cases apart, and no answer is written into a key. */

@@ -64,12 +64,15 @@ final class NeutralTasks {
   static ArrayNode of(Drill source, long seed, JsonNode mitigation) {
     ArrayNode tasks = JsonMappers.ONE_LINE.createArrayNode().add(acknowledge(source));
     int withinMs = timeMs(source) / 2;
-    if (!mitigation.isMissingNode()) {
+    boolean isMixture = CaseWriter.isMixture(source);
+    if (isMixture || !mitigation.isMissingNode()) {
       tasks.add(mitigate(source, mitigation));
     }
 
     ObjectNode cause = task("diagnose", CAUSE_POINTS, OnCallMsg.CAUSE_MET, OnCallMsg.CAUSE_NOT_MET);
-    cause.set("cue", words(OnCallMsg.CAUSE).put("brokenMs", ASKED_AFTER_MS));
+    cause.set(
+        "cue",
+        words(isMixture ? OnCallMsg.CAUSE_MIXED : OnCallMsg.CAUSE).put("brokenMs", ASKED_AFTER_MS));
     cause.set("standard", standard("diagnose").put("withinMs", withinMs));
     cause.set("hints", hints(source, Standard::asksForCause));
 
@@ -133,7 +136,19 @@ final class NeutralTasks {
         task.set("hints", hints(source, asks::equals));
       }
     }
+    if (CaseWriter.isMixture(source)) {
+      disguise(task, source);
+    }
     return task.set("standard", goal);
+  }
+
+  /** It comes in every mixed case, and says nothing that is only true of some. */
+  private static void disguise(ObjectNode mitigate, Drill source) {
+    mitigate.set("cue", words(OnCallMsg.MITIGATE_MIXED).put("brokenMs", ASKED_AFTER_MS));
+    mitigate.set("met", words(OnCallMsg.MITIGATE_MIXED_MET));
+    if (!source.hasMitigation()) {
+      mitigate.set("notMet", words(OnCallMsg.RECOVER_NOT_MET));
+    }
   }
 
   private static ObjectNode cue(OnCallMsg words, Predicate<AlarmKind> isTrigger) {
@@ -151,11 +166,12 @@ final class NeutralTasks {
       return standard("healthy");
     }
 
-    if (source.selectMalfunctions(seed).stream()
-        .allMatch(
-            each ->
-                each.repairedAfterMs() > 0
-                    || each.kind().family() == MalfunctionKind.Family.DATA)) {
+    if (CaseWriter.isMixture(source)
+        || source.selectMalfunctions(seed).stream()
+            .allMatch(
+                each ->
+                    each.repairedAfterMs() > 0
+                        || each.kind().family() == MalfunctionKind.Family.DATA)) {
       return standard("nothing-broken");
     }
 

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.oncall;
 
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.training.drill.file.BlindDrill;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
@@ -14,14 +15,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Draws one of the built-in drills and incidents that have a customer's complaint. */
+/**
+ * The kinds of cases on call. A plain one is a built-in drill or incident that has a customer's
+ * complaint, and a mixed one is a {@link Mixture}.
+ */
 public enum OnCall {
-  /** The cases that are solved in the console. */
-  IN_CONSOLE,
-  /** The cases on an external engine, which are solved with its own tools. */
-  IN_TERMINAL;
+  /** The plain cases that are solved in the console. */
+  IN_CONSOLE(EngineKind.ATOMIX, false, OnCallMsg.TITLE),
+  /** The plain cases on an external engine, which are solved with its own tools. */
+  IN_TERMINAL(EngineKind.ETCD, false, OnCallMsg.TITLE_IN_TERMINAL),
+  MIXED_ON_ATOMIX(EngineKind.ATOMIX, true, OnCallMsg.MIXED_ON_ATOMIX),
+  MIXED_ON_PAXOS(EngineKind.PAXOS, true, OnCallMsg.MIXED_ON_PAXOS),
+  MIXED_ON_ETCD(EngineKind.ETCD, true, OnCallMsg.MIXED_ON_ETCD);
 
   /** The name on the command line. */
   public static final String NAME = "on-call";
@@ -30,8 +38,50 @@ public enum OnCall {
   private static final Set<MalfunctionKind> NOT_ON_EVERY_SYSTEM =
       Set.of(MalfunctionKind.DISK_SLOW, MalfunctionKind.HOST_STARVED, MalfunctionKind.NODE_FROZEN);
 
-  public static OnCall of(boolean inTerminal) {
-    return inTerminal ? IN_TERMINAL : IN_CONSOLE;
+  /** A trainee who has passed this many plain cases gets mixed ones. */
+  private static final int PASSES_BEFORE_MIXED = 5;
+
+  private static final int SEEDS_TRIED = 2_000;
+
+  private final EngineKind engine;
+  private final boolean isMixed;
+  private final OnCallMsg title;
+
+  OnCall(EngineKind engine, boolean isMixed, OnCallMsg title) {
+    this.title = title;
+    this.engine = engine;
+    this.isMixed = isMixed;
+  }
+
+  public static OnCall of(EngineKind engine, boolean isMixed) {
+    return Stream.of(values())
+        .filter(each -> each.engine == engine && each.isMixed == isMixed)
+        .findFirst()
+        .orElse(IN_CONSOLE);
+  }
+
+  /** The kind of a case, or of the cases that would follow a drill. */
+  public static OnCall of(Drill drill) {
+    return of(drill.initialCluster().engine(), drill.isMixed());
+  }
+
+  public OnCallMsg title() {
+    return title;
+  }
+
+  public boolean isMixed() {
+    return isMixed;
+  }
+
+  public boolean needsTerminal() {
+    return engine.isExternal();
+  }
+
+  /** Whether the trainee has passed enough of these plain cases to get mixed ones. */
+  public boolean isOutgrown(List<DrillHistory.Attempt> history) {
+    List<String> passed = passedIn(history);
+    return sources().stream().filter(each -> passed.contains(each.idOnCall())).count()
+        >= PASSES_BEFORE_MIXED;
   }
 
   /** The case of a seed, which is the same for every trainee and on every machine. */
@@ -46,21 +96,22 @@ public enum OnCall {
 
   /** Starts a case of the same kind as the last drill. */
   public static void start(DrillController drills) {
-    of(drills.isInTerminal()).startSuitable(drills);
+    (drills.isInTerminal() ? IN_TERMINAL : IN_CONSOLE).startSuitable(drills);
   }
 
   /** Starts a case that suits the trainee's results. */
   public void startSuitable(DrillController drills) {
-    long seed = preferredSeed(DrillController.randomSeed(), drills.results().done());
-    drills.choose(draw(seed), seed);
+    List<DrillHistory.Attempt> history = drills.results().done();
+    OnCall cases = isOutgrown(history) ? of(engine, true) : this;
+    long seed = cases.preferredSeed(DrillController.randomSeed(), history);
+    drills.choose(cases.draw(seed), seed);
   }
 
   /** The command that plays such a case without a window. */
   public String shellCommand() {
-    EngineKind engine = sources().getFirst().initialCluster().engine();
     return "lifeboat drill "
         + NAME
-        + (this == IN_TERMINAL ? " --engine " + engine.word() : "")
+        + (needsTerminal() ? " --engine " + engine.word() : "")
         + " --shell";
   }
 
@@ -76,30 +127,46 @@ public enum OnCall {
   }
 
   long preferredSeed(long first, List<DrillHistory.Attempt> history, Predicate<Drill> canRun) {
-    List<String> passed =
-        history.stream()
-            .filter(DrillHistory.Attempt::wasPassed)
-            .map(DrillHistory.Attempt::drill)
-            .toList();
+    List<String> passed = passedIn(history);
     int least =
         sources().stream()
             .filter(canRun)
             .mapToInt(each -> countPasses(each, passed))
             .min()
-            .orElseThrow();
-    long seed = first;
-    while (!canRun.test(sourceOf(seed)) || countPasses(sourceOf(seed), passed) > least) {
-      seed++;
-    }
-    return seed;
+            .orElse(0);
+    return LongStream.iterate(first, seed -> seed + 1)
+        .limit(SEEDS_TRIED)
+        .filter(seed -> canRun.test(sourceOf(seed)) && countPasses(sourceOf(seed), passed) <= least)
+        .findFirst()
+        .orElse(first);
+  }
+
+  private static List<String> passedIn(List<DrillHistory.Attempt> history) {
+    return history.stream()
+        .filter(DrillHistory.Attempt::wasPassed)
+        .map(DrillHistory.Attempt::drill)
+        .toList();
   }
 
   /** The first seed from {@code first} on whose case runs on every system, as a class needs it. */
   public long portableSeed(long first) {
-    return preferredSeed(
-        first,
-        List.of(),
-        source -> this == IN_CONSOLE || NOT_ON_EVERY_SYSTEM.stream().noneMatch(source::mayHave));
+    return preferredSeed(first, List.of(), OnCall::isPortable);
+  }
+
+  /** The same for a seed that is chosen before the kind of case. */
+  public static long portableSeedForAll(long first) {
+    long seed = IN_TERMINAL.portableSeed(first);
+    return isPortable(MIXED_ON_ETCD.sourceOf(seed)) ? seed : portableSeedForAll(seed + 1);
+  }
+
+  private static boolean isPortable(Drill source) {
+    return !source.needsTerminal()
+        || source.malfunctions().stream()
+            .flatMap(pool -> pool.of().stream())
+            .noneMatch(
+                each ->
+                    NOT_ON_EVERY_SYSTEM.stream()
+                        .anyMatch(kind -> each.kind() == kind || each.passesAs(kind)));
   }
 
   private static int countPasses(Drill source, List<String> passed) {
@@ -108,11 +175,14 @@ public enum OnCall {
 
   /** The generator is split, because the same seed also draws the case's malfunctions. */
   private Drill sourceOf(long seed) {
-    return sources().get(new SplittableRandom(seed).split().nextInt(sources().size()));
+    return isMixed
+        ? MixtureWriter.write(Mixture.draw(engine, seed), seed)
+        : sources().get(new SplittableRandom(seed).split().nextInt(sources().size()));
   }
 
+  /** Empty for mixed cases. */
   List<Drill> sources() {
-    return Holder.SOURCES.stream().filter(each -> of(each.needsTerminal()) == this).toList();
+    return Holder.SOURCES.stream().filter(each -> of(each) == this).toList();
   }
 
   private static final class Holder {

@@ -8,7 +8,6 @@ import io.lifeboat.console.application.classroom.Roster;
 import io.lifeboat.console.application.text.ClassMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.play.DrillController;
@@ -37,9 +36,7 @@ final class DrillBar extends ClassToolbar {
   private static final Pattern SEED = Pattern.compile("-?\\d{1,18}");
 
   /** Each stands for all its cases in the list. The seed draws the one that starts. */
-  private final Drill onCall = OnCall.IN_CONSOLE.draw(0);
-
-  private final Drill onCallInTerminal = OnCall.IN_TERMINAL.draw(0);
+  private final List<Drill> onCall = Stream.of(OnCall.values()).map(each -> each.draw(0)).toList();
 
   private final DrillController drills;
   private final Confirmation confirmation;
@@ -75,7 +72,7 @@ final class DrillBar extends ClassToolbar {
                 .plan()
                 .latest()
                 .map(ClassPlan.Round::seed)
-                .orElseGet(() -> OnCall.IN_TERMINAL.portableSeed(DrillController.randomSeed()))));
+                .orElseGet(() -> OnCall.portableSeedForAll(DrillController.randomSeed()))));
     seed.setPrefColumnCount(5);
     seed.accessibleTextProperty().bind(i18n.bind(DrillMsg.SEED));
     Label seedName = Labels.bound(i18n.bind(DrillMsg.SEED), "muted");
@@ -83,13 +80,12 @@ final class DrillBar extends ClassToolbar {
   }
 
   private Drill entryOf(Drill started) {
-    Drill allCases = started.needsTerminal() ? onCallInTerminal : onCall;
-    return OnCall.hasDrawn(started) ? allCases : started;
+    return OnCall.hasDrawn(started) ? onCall.get(OnCall.of(started).ordinal()) : started;
   }
 
   private String name(Drill entry) {
-    OnCallMsg cases = entry.needsTerminal() ? OnCallMsg.TITLE_IN_TERMINAL : OnCallMsg.TITLE;
-    return i18n.text(OnCall.hasDrawn(entry) ? Text.of(cases) : ClassFormatter.title(entry));
+    return i18n.text(
+        OnCall.hasDrawn(entry) ? Text.of(OnCall.of(entry).title()) : ClassFormatter.title(entry));
   }
 
   /** The closed list, which a projector may show while the class plays. */
@@ -119,7 +115,7 @@ final class DrillBar extends ClassToolbar {
     long number = Long.parseLong(seed.getText().strip());
     Drill chosen =
         OnCall.hasDrawn(drill.getValue())
-            ? OnCall.of(drill.getValue().needsTerminal()).draw(number)
+            ? OnCall.of(drill.getValue()).draw(number)
             : drill.getValue();
     Set<Integer> seats = only.stream().map(ClassRow::seat).collect(Collectors.toSet());
     long working =
@@ -214,7 +210,7 @@ final class DrillBar extends ClassToolbar {
                       offered.stream().map(DrillController.ListEntry::drill),
                       BuiltInIncidents.all().stream().map(Incident::drill))
                   .toList());
-      drill.getItems().addAll(onCallInTerminal, onCall);
+      drill.getItems().addAll(onCall.reversed());
       List<String> ids = drill.getItems().stream().map(Drill::id).toList();
       drill.getSelectionModel().select(Math.max(0, ids.indexOf(chosen)));
     }

@@ -348,7 +348,7 @@ public final class DebriefView extends BorderPane {
 
   private void startNext() {
     if (wasOnCall()) {
-      OnCall.of(Objects.requireNonNull(shown).drill().needsTerminal()).startSuitable(drills);
+      OnCall.of(Objects.requireNonNull(shown).drill()).startSuitable(drills);
     } else {
       drills.next().ifPresent(drill -> drills.start(drill));
     }

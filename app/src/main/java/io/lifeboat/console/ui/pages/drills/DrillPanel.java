@@ -11,6 +11,7 @@ import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.drill.play.DrillStatus.Phase;
+import io.lifeboat.console.application.training.drill.play.Outstanding;
 import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.application.training.drill.play.Workplace;
 import io.lifeboat.console.application.training.drill.score.Checklist;
@@ -57,6 +58,7 @@ public final class DrillPanel extends BorderPane {
   private final Label story = Labels.wrapping();
   private final Label state = Labels.wrapping("drill-state");
   private final Label otherTeam = Labels.wrapping("drill-state");
+  private final Label complaint = Labels.wrapping("drill-state");
   private final Label busyMachine = Labels.wrapping();
   private final FoldLine briefingLine = new FoldLine("drill-briefing");
   private final VBox briefing;
@@ -93,6 +95,7 @@ public final class DrillPanel extends BorderPane {
     state.setId("drill-state");
     tasks.setId("drill-tasks");
     otherTeam.setId("drill-other-team");
+    complaint.setId("drill-complaint");
     busyMachine.setId("drill-busy-machine");
     diagnosis = new DiagnosisForm(drills, i18n, this::askToPostpone);
     given.setId("drill-diagnoses");
@@ -120,7 +123,8 @@ public final class DrillPanel extends BorderPane {
     VBox folded = new VBox(tasks, briefingLine, briefing);
     // The note on the machine comes and goes, so it stands where it moves no control.
     VBox content =
-        Boxes.column("drill-content", otherTeam, current, terminal, folded, given, busyMachine);
+        Boxes.column(
+            "drill-content", complaint, otherTeam, current, terminal, folded, given, busyMachine);
     scroll = LiveScrollPane.vertical(content);
     scroll.setId("drill-scroll");
     setTop(state);
@@ -191,10 +195,10 @@ public final class DrillPanel extends BorderPane {
             && !confirmation.isVisible()
             && status != null
             && !status.choices().isEmpty());
-    Labels.showOrHide(
-        otherTeam, i18n, running && status != null ? status.outstanding().otherTeam() : null);
-    Labels.showOrHide(
-        busyMachine, i18n, running && status != null ? status.outstanding().busyMachine() : null);
+    Outstanding news = running && status != null ? status.outstanding() : Outstanding.NOTHING;
+    Labels.showOrHide(complaint, i18n, news.complaint());
+    Labels.showOrHide(otherTeam, i18n, news.otherTeam());
+    Labels.showOrHide(busyMachine, i18n, news.busyMachine());
     Labels.setShown(terminal, status != null && status.workplace() != Workplace.CONSOLE);
     Labels.setShown(state, !running || watching); // A trainee has the clock above the page.
     // A trainee who starts the clock without a name is not asked again. A team has no briefing.

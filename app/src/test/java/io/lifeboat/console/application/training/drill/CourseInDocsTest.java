@@ -82,7 +82,9 @@ class CourseInDocsTest {
         .allSatisfy(
             each ->
                 assertThat(
-                        OnCall.of(each.group(1) != null).draw(Long.parseLong(each.group(2))).id())
+                        (each.group(1) == null ? OnCall.IN_CONSOLE : OnCall.IN_TERMINAL)
+                            .draw(Long.parseLong(each.group(2)))
+                            .id())
                     .isEqualTo("on-call-" + each.group(3)));
   }
 

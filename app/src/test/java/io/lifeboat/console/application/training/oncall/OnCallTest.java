@@ -174,7 +174,7 @@ class OnCallTest {
     }
   }
 
-  private static DrillHistory.Attempt attempt(String drill, boolean passed) {
+  static DrillHistory.Attempt attempt(String drill, boolean passed) {
     return new DrillHistory.Attempt(
         "", drill, 1, 50, 50, "done", null, null, null, "Ada", passed, null);
   }

@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -171,7 +172,7 @@ public record Debrief(
         truth(reducer, progress, to),
         clients(reducer.traineeState(), progress, to),
         account(due, progress, score),
-        progress.tasks(),
+        progress.tasks().stream().filter(task -> !progress.drill().drops(task.task())).toList(),
         effects(reducer.actualState(), progress, score),
         progress.data().store().changes().stream()
             .map(change -> describe(change, progress))
@@ -194,6 +195,8 @@ public record Debrief(
       return List.of();
     }
     List<Text> sentences = new ArrayList<>();
+    Optional.ofNullable(progress.complaint())
+        .ifPresent(complaint -> sentences.add(complaint.describe(progress.seed())));
     progress.tasks().forEach(task -> Shares.figureOf(task, progress).ifPresent(sentences::add));
     sentences.addAll(AccountFormatter.sentences(due));
     long unserved = score.times().unservedMicros();

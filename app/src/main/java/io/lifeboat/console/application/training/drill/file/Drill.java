@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param actions commands that may be necessary; without goals, all other changes cost points
  * @param passPercent the share of the points that is needed to pass
  * @param isIncident whether it replays a real incident, whose title would give the fault away
+ * @param hasMitigation whether its file says what helps the clients at once
  * @param solution commands in a terminal that solve it, for the debrief; they are never run
  */
 public record Drill(
@@ -53,8 +54,12 @@ public record Drill(
     Penalties penalties,
     int passPercent,
     boolean isIncident,
+    boolean hasMitigation,
     Rule rule,
     List<String> solution) {
+
+  /** How the id of a mixed case starts, after the prefix of all cases on call. */
+  public static final String MIXED = "mixed-";
 
   /** The default pass mark. */
   public static final int USUAL_PASS_PERCENT = 70;
@@ -160,6 +165,16 @@ public record Drill(
 
   public boolean isOnCall() {
     return conceals == Concealment.CAUSE;
+  }
+
+  /** Whether it is a case that was composed for a trainee on call. */
+  public boolean isMixed() {
+    return id.startsWith(FaultsState.ON_CALL + "-" + MIXED);
+  }
+
+  /** Whether a task is only shown so that all mixed cases look alike, and counts for nothing. */
+  public boolean drops(DrillTask task) {
+    return isMixed() && !hasMitigation && task.standard().isMitigation();
   }
 
   /** The malfunctions for this seed, sorted by time. */

@@ -223,6 +223,7 @@ public final class DrillParser {
         readPenalties(file.object(PENALTIES)),
         (int) file.wholeNumber(PASS),
         file.has(INCIDENT),
+        file.has(MITIGATION),
         readRule(file.object(RULE)),
         readSolution(file));
   }

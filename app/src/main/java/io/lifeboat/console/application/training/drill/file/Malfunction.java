@@ -22,7 +22,11 @@ public record Malfunction(MalfunctionKind kind, List<Step> steps, long repairedA
   /** Whether the command can be what the trainee must find. */
   public boolean isCausedBy(Command command) {
     return MalfunctionKind.of(command, null)
-        .map(caused -> caused.family() == kind.family() || kind == MalfunctionKind.SLOW_CLIENT)
+        .map(
+            caused ->
+                caused.family() == kind.family()
+                    || kind == MalfunctionKind.SLOW_CLIENT
+                    || kind == MalfunctionKind.NOTHING_LASTING)
         .orElse(
             switch (kind) {
               case WRONG_RULE -> command instanceof SwitchCommand.ActivatePolicy;
@@ -47,10 +51,19 @@ public record Malfunction(MalfunctionKind kind, List<Step> steps, long repairedA
           QUOTA_EXCEEDED,
           STORE_NEARLY_FULL,
           RETRY_STORM,
-          SLOW_CLIENT ->
+          SLOW_CLIENT,
+          NOTHING_LASTING ->
           true;
       default -> caused == kind;
     };
+  }
+
+  /** Whether it is nothing lasting, but looks like this kind for a while. */
+  public boolean passesAs(MalfunctionKind seen) {
+    return kind == MalfunctionKind.NOTHING_LASTING
+        && steps.stream()
+            .flatMap(step -> step.action().sampleCommand().stream())
+            .anyMatch(command -> MalfunctionKind.of(command, null).orElse(null) == seen);
   }
 
   boolean hasCommand(Class<? extends Command> kind) {

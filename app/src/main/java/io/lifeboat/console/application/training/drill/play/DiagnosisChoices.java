@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -61,8 +62,14 @@ final class DiagnosisChoices {
   private DiagnosisChoices() {}
 
   /** With an external engine, the list is that of its runbook. */
-  static List<MalfunctionKind> forDrill(
-      Drill drill, Collection<MalfunctionKind> actual, long seed) {
+  static List<MalfunctionKind> forDrill(Drill drill, Collection<MalfunctionKind> drawn, long seed) {
+    Set<MalfunctionKind> actual = new HashSet<>(drawn);
+    if (drill.isMixed()) {
+      actual.add(MalfunctionKind.NOTHING_LASTING);
+      if (!drill.needsTerminal()) {
+        actual.add(MalfunctionKind.FORGOTTEN_SWITCH);
+      }
+    }
     if (drill.isPlannedChange()) {
       return Stream.of(MalfunctionKind.values())
           .filter(

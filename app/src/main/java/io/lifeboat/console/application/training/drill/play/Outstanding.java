@@ -4,6 +4,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Standard;
+import io.lifeboat.console.application.training.drill.score.Complaint;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.OtherTeam;
 import io.lifeboat.console.application.training.drill.score.TaskConditions;
@@ -21,13 +22,15 @@ import org.jspecify.annotations.Nullable;
  * @param awaitsChecklist whether the tasks are over, and only the checklist keeps the drill running
  * @param otherTeam what the team does that a diagnosis has called; null if none was
  * @param busyMachine what a busy machine means for the trainee; null while it is not busy
+ * @param complaint what a customer has written in a mixed case; null if none has
  */
 public record Outstanding(
     Map<String, Text> byTask,
     boolean awaitsChecklist,
     @Nullable Text otherTeam,
-    @Nullable Text busyMachine) {
-  static final Outstanding NOTHING = new Outstanding(Map.of(), false, null, null);
+    @Nullable Text busyMachine,
+    @Nullable Text complaint) {
+  public static final Outstanding NOTHING = new Outstanding(Map.of(), false, null, null, null);
 
   public Outstanding {
     byTask = Map.copyOf(byTask);
@@ -47,11 +50,15 @@ public record Outstanding(
       }
     }
     boolean isBusy = progress.time().busy().isRecentAt(progress.time().nowMicros());
+    Complaint complaint = progress.complaint();
     return new Outstanding(
         byTask,
         awaitsChecklist,
         describeOtherTeam(progress),
-        isBusy ? Text.of(DrillMsg.MACHINE_BUSY) : null);
+        isBusy ? Text.of(DrillMsg.MACHINE_BUSY) : null,
+        complaint == null || complaint == Complaint.NONE
+            ? null
+            : complaint.describe(progress.seed()));
   }
 
   private static @Nullable Text describeOtherTeam(DrillProgress progress) {

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Acknowledgement;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.util.HashSet;
@@ -51,6 +52,9 @@ public record BusyMachine(long firstMicros, long lastMicros, long totalMs) {
     }
     Set<NodeId> healthy = new HashSet<>(now.members().voters());
     for (StartedMalfunction each : progress.malfunctions()) {
+      if (isOver(each, progress)) {
+        continue;
+      }
       if (each.nodes().isEmpty() || each.nodes().contains(leader)) {
         return false;
       }
@@ -60,5 +64,15 @@ public record BusyMachine(long firstMicros, long lastMicros, long totalMs) {
       }
     }
     return healthy.size() >= Quorum.of(now.members().voters().size());
+  }
+
+  /** A node that runs again, or whose fault has passed, explains nothing. */
+  private static boolean isOver(StartedMalfunction started, DrillProgress progress) {
+    MalfunctionKind kind = started.kind();
+    return (kind.isDeath()
+            || kind == MalfunctionKind.NODE_FROZEN
+            || kind == MalfunctionKind.NOTHING_LASTING)
+        && progress.left().remainingFaults().stream()
+            .noneMatch(fault -> started.nodes().containsAll(fault.targets()));
   }
 }

@@ -157,6 +157,15 @@ record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition t
           seen.degradation().switches().values().stream().anyMatch(each -> each.isForced())
               ? Text.of(EvidenceMsg.FORCED)
               : null;
+      case NOTHING_LASTING ->
+          transition
+                  .after()
+                  .timeline()
+                  .faultsWithin(malfunction.atMicros(), transition.at())
+                  .stream()
+                  .anyMatch(fault -> fault.toMicros() != null)
+              ? Text.of(EvidenceMsg.ENDED_BY_ITSELF)
+              : null;
       case SILENT_CHANGE,
           SOFTWARE_BUG,
           BAD_WRITE,

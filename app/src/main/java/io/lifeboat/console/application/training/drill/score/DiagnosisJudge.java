@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.file.Malfunction;
 import io.lifeboat.console.application.training.drill.score.Diagnosis.Verdict;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
 import java.util.Collections;
@@ -42,7 +43,17 @@ final class DiagnosisJudge {
     atMicros = transition.at();
   }
 
-  Judgement judge(List<StartedMalfunction> all) {
+  /**
+   * @param drawn the malfunctions of the drill's file
+   */
+  Judgement judge(List<StartedMalfunction> all, List<Malfunction> drawn) {
+    if (drawn.stream().anyMatch(each -> each.passesAs(said))
+        && all.stream()
+            .anyMatch(
+                each ->
+                    each.kind().family() == Family.PASSING && each.nodes().containsAll(nodes))) {
+      return new Judgement(Verdict.INCOMPLETE, Text.of(DrillMsg.OBJECTION_PASSING), all);
+    }
     List<StartedMalfunction> fitting = all.stream().filter(this::isExplained).toList();
     List<StartedMalfunction> found = fitting.stream().filter(this::isLocated).toList();
     // Two ends of different links may have a healthy link between them.

@@ -69,6 +69,7 @@ final class DrillProgressReducer {
   private final ClusterLeft left;
   private final ChangeProgress change;
   private final Missteps missteps;
+  private final @Nullable Complaint complaint;
   private @Nullable CausedOutage causedOutage;
   private Outages outages;
   private @Nullable Long riskMicros;
@@ -95,6 +96,7 @@ final class DrillProgressReducer {
     left = was.left().next(was, transition);
     change = was.change().next(was, transition);
     missteps = was.response().missteps().next(was, transition);
+    complaint = Complaint.next(was, transition);
     causedOutage = was.causedOutage();
     outages = was.outages();
     riskMicros = was.data().riskMicros();
@@ -138,6 +140,7 @@ final class DrillProgressReducer {
           drill.tasks().stream().map(TaskState::waiting).toList(),
           List.of(),
           Evidence.NONE,
+          null,
           TraineeResponse.NONE,
           DataSafety.atStart(drill, transition.after()),
           ClusterLeft.atStart(drill, transition.after()),
@@ -270,6 +273,7 @@ final class DrillProgressReducer {
         tasks,
         malfunctions,
         evidence,
+        complaint,
         new TraineeResponse(actions, diagnoses, acknowledged, missteps),
         new DataSafety(
             intactReplicas, values, badWrites, store, masked, lostWrites(), riskMicros, riskedBy),
@@ -357,7 +361,8 @@ final class DrillProgressReducer {
     DiagnosisJudge.Judgement judged =
         kind == null
             ? new DiagnosisJudge.Judgement(Diagnosis.Verdict.WRONG, null, malfunctions)
-            : new DiagnosisJudge(kind, nodes, transition).judge(malfunctions);
+            : new DiagnosisJudge(kind, nodes, transition)
+                .judge(malfunctions, was.drill().selectMalfunctions(was.seed()));
     malfunctions = judged.after();
     diagnoses =
         plus(

@@ -60,6 +60,7 @@ public final class DrillReducer {
    *
    * @param rules a version of {@link ScoringRules}
    * @param tasks the tasks in the order of the drill
+   * @param complaint null unless the customers of a mixed case have had their time
    * @param causedOutage null while the trainee has caused none
    * @param missing how many facts are missing
    */
@@ -71,6 +72,7 @@ public final class DrillReducer {
       List<TaskState> tasks,
       List<StartedMalfunction> malfunctions,
       Evidence evidence,
+      @Nullable Complaint complaint,
       TraineeResponse response,
       DataSafety data,
       ClusterLeft left,
@@ -94,6 +96,7 @@ public final class DrillReducer {
           tasks,
           malfunctions,
           evidence,
+          complaint,
           response,
           data,
           left,

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param defragmentedAtOnce the members that have defragmented while another one did
  * @param removalOnGuess the first removal of an intact member after a wrong diagnosis and before
- *     the right one; null without one
+ *     the right one, or after a fault has passed; null without one
  */
 record Missteps(NodeSet defragmentedAtOnce, @Nullable Finding removalOnGuess) {
   static final Missteps NONE = new Missteps(NodeSet.NONE, null);
@@ -35,11 +35,22 @@ record Missteps(NodeSet defragmentedAtOnce, @Nullable Finding removalOnGuess) {
         && f.work() == Maintenance.CONCURRENT_DEFRAGMENTATION) {
       return new Missteps(defragmentedAtOnce.plus(f.node()), removalOnGuess);
     }
-    return removalOnGuess == null
-            && was.rules() >= ScoringRules.QUOTA_AND_GUESSES
-            && isGuessing(was)
-        ? new Missteps(defragmentedAtOnce, findIntactRemoval(was, transition))
-        : this;
+    if (removalOnGuess != null || was.rules() < ScoringRules.QUOTA_AND_GUESSES) {
+      return this;
+    }
+    ChecklistMsg reproach =
+        isGuessing(was)
+            ? ChecklistMsg.REMOVED_ON_GUESS
+            : hasPassed(was) ? ChecklistMsg.REMOVED_NEEDLESSLY : null;
+    return reproach == null
+        ? this
+        : new Missteps(defragmentedAtOnce, findIntactRemoval(was, transition, reproach));
+  }
+
+  private static boolean hasPassed(DrillProgress progress) {
+    return progress.malfunctions().stream()
+            .anyMatch(each -> each.kind() == MalfunctionKind.NOTHING_LASTING)
+        && progress.left().remainingFaults().isEmpty();
   }
 
   /** Whether an answer was wrong, and what it should have named is still not found. */
@@ -61,7 +72,8 @@ record Missteps(NodeSet defragmentedAtOnce, @Nullable Finding removalOnGuess) {
                                     && each.atMicros() <= miss.atMicros()));
   }
 
-  private static @Nullable Finding findIntactRemoval(DrillProgress was, Transition transition) {
+  private static @Nullable Finding findIntactRemoval(
+      DrillProgress was, Transition transition, ChecklistMsg reproach) {
     for (NodeId node : transition.before().members().voters()) {
       if (!transition.after().members().isMember(node)
           && was.left().start().members().isMember(node)
@@ -69,8 +81,7 @@ record Missteps(NodeSet defragmentedAtOnce, @Nullable Finding removalOnGuess) {
         TraineeAction action = ChangeProgress.findAction(node, was, transition);
         if (!isAskedFor(node, was)
             && (action == null ? isFromTerminal(was, transition) : !isAllowed(action, was))) {
-          return Finding.failed(ChecklistMsg.REMOVED_ON_GUESS, node)
-              .causedBy(Stream.ofNullable(action).toList());
+          return Finding.failed(reproach, node).causedBy(Stream.ofNullable(action).toList());
         }
       }
     }

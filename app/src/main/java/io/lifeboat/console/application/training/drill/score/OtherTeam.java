@@ -47,10 +47,15 @@ public final class OtherTeam {
         && now.members().voters().size() >= progress.drill().initialCluster().nodes();
   }
 
-  /** Whether nothing is left for the trainee to work around. */
+  /**
+   * Whether nothing is left for the trainee to work around. The second fault of a mixed case hurts
+   * no client by itself.
+   */
   static boolean hasMendedAll(DrillProgress progress) {
-    return !progress.malfunctions().isEmpty()
-        && progress.malfunctions().stream()
-            .allMatch(each -> remainingMicros(each, progress).equals(OptionalLong.of(0)));
+    long mended =
+        progress.malfunctions().stream()
+            .filter(each -> remainingMicros(each, progress).equals(OptionalLong.of(0)))
+            .count();
+    return mended > 0 && (mended == progress.malfunctions().size() || progress.drill().isMixed());
   }
 }

@@ -106,10 +106,14 @@ public final class ScoreCalculator {
             .filter(task -> task.stage() == Stage.WAITING && !task.isUndecidedStanding())
             .mapToInt(task -> task.task().points())
             .sum();
+    List<TaskState> dropped =
+        progress.tasks().stream().filter(task -> progress.drill().drops(task.task())).toList();
+    int earned = score.points() + standing - dropped.stream().mapToInt(TaskState::points).sum();
+    int of = score.of() - notGiven - dropped.stream().mapToInt(task -> task.task().points()).sum();
     return !score.checklist().holds()
         && !score.checklist().hasFailed()
         && !isRepairedByButton(progress)
-        && (score.points() + standing) * 100 >= (score.of() - notGiven) * score.passPercent();
+        && earned * 100 >= of * score.passPercent();
   }
 
   /** Whether the console did the work of a drill that is about the cluster's own tools. */
@@ -140,6 +144,10 @@ public final class ScoreCalculator {
 
   private static Line scoreTask(TaskState task, DrillProgress progress) {
     int points = task.task().points();
+    // Until the end, the points so far must not tell.
+    if (progress.end() != null && progress.drill().drops(task.task())) {
+      return new Line(Kind.TASK, task.task().id(), 0, 0, Text.of(DrillMsg.LINE_DROPPED));
+    }
     if (task.stage() == Stage.MISSED && TaskEvaluator.isNearMiss(task, progress)) {
       return new Line(
           Kind.TASK, task.task().id(), points / 2, points, Text.of(DrillMsg.LINE_NEAR_MISS));

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState;
@@ -125,6 +126,7 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
   private Optional<Text> checkAction() {
     return require(
         progress.drill().needsTerminal()
+            || progress.drill().isMixed()
             || progress.response().actions().stream()
                 .anyMatch(each -> each.isChange() && each.outcome() != null),
         DrillMsg.MISSING_ACTION);
@@ -147,7 +149,10 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
         BusyMachine.excusesSlowAnswers(now, progress)
             ? Math.max(askedMs, RecentService.OVERDUE_MICROS / 1_000)
             : askedMs;
-    OptionalLong percent = Shares.percentInTime(recent(mostMs), mostMs, /* fresh= */ false);
+    // All mixed cases have this goal, and in an overload the other requests must be shed.
+    boolean mayShed = progress.drill().isMixed() && progress.left().isOverloaded();
+    Requests due = mayShed ? recent(mostMs).only(RequestPriority.CRITICAL) : recent(mostMs);
+    OptionalLong percent = Shares.percentInTime(due, mostMs, /* fresh= */ false);
     return percent.isEmpty()
         ? Optional.of(Text.of(DrillMsg.MISSING_REQUESTS))
         : require(

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.drill.play.Workplace;
+import io.lifeboat.console.application.training.drill.score.Complaint;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import java.util.ArrayList;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 public final class Pager {
   /** How long an alert may take before the customer's complaint comes alone. */
   private static final long PAGE_MICROS = 12_000_000;
+
+  /** How long a mixed case may go unnoticed. etcd samples its round trips only every 30 s. */
+  private static final long SILENCE_MICROS = 45_000_000;
 
   private final DrillSession session;
   private final Supplier<ConsoleState> seen;
@@ -63,6 +67,9 @@ public final class Pager {
     if (status.phase() != DrillStatus.Phase.RUNNING) {
       return false;
     }
+    if (session.drill().isMixed()) {
+      return isCalled(status);
+    }
     return (isOnCall && isPagedForFault())
         || !session.drill().asksFor(Standard.Timed.class)
         || status.tasks().stream()
@@ -70,6 +77,18 @@ public final class Pager {
             .map(TaskState::givenMicros)
             .anyMatch(
                 given -> given != null && (!isOnCall || status.nowMicros() - given >= PAGE_MICROS));
+  }
+
+  /** A page waits for the customers, so that the trainee gets both at once. */
+  private boolean isCalled(DrillStatus status) {
+    DrillProgress progress = session.reducer().progress();
+    return progress != null
+        && progress.complaint() != null
+        && (progress.complaint() != Complaint.NONE
+            ? status.outstanding().complaint() != null
+            : isPagedForFault()
+                || status.nowMicros() - progress.malfunctions().getFirst().atMicros()
+                    >= SILENCE_MICROS);
   }
 
   /** A busy machine may raise an alert before there is anything to find. */

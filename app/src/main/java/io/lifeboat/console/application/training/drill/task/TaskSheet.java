@@ -57,6 +57,7 @@ final class TaskSheet {
     add("", Text.of(ShellMsg.HEAD, status.title(), ProgressFormatter.describeState(status)));
     pages.forEach(page -> add("", Pager.describe(page)));
     Optional.ofNullable(status.outstanding().busyMachine()).ifPresent(note -> add("", note));
+    Optional.ofNullable(status.outstanding().complaint()).ifPresent(note -> add("", note));
     lines.add(status.story().in(messages.language()));
   }
 

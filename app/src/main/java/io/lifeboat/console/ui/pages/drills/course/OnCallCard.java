@@ -4,6 +4,7 @@ import io.lifeboat.console.application.engine.TerminalSetUp;
 import io.lifeboat.console.application.results.Achievements;
 import io.lifeboat.console.application.text.CourseMsg;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
@@ -100,6 +101,16 @@ final class OnCallCard extends HBox {
         OnCallMsg.MEANS,
         obstacle,
         seed -> start(course.drills(), OnCall.IN_TERMINAL, seed));
+    for (OnCall cases : OnCall.values()) {
+      if (cases.isMixed()) {
+        start.addStart(
+            "drill-" + EnumNames.kebabCase(cases),
+            cases.title(),
+            OnCallMsg.MIXED_MEANS,
+            cases.needsTerminal() ? obstacle : null,
+            seed -> start(course.drills(), cases, seed));
+      }
+    }
     return Boxes.column(
         "course-detail-body",
         Labels.of(i18n.text(OnCallMsg.MEANS)),

@@ -203,7 +203,7 @@ class TaskServiceTest {
 
   @Test
   void complaintComesAloneWithoutPage() {
-    OnCall cases = OnCall.of(false);
+    OnCall cases = OnCall.IN_CONSOLE;
     start(
         LongStream.range(0, 500)
             .mapToObj(cases::draw)
