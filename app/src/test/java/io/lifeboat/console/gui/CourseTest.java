@@ -287,12 +287,15 @@ class CourseTest extends GuiTest {
         passed("on-call-empty-disk"),
         passed("on-call-the-leader-dies"),
         passed("on-call-now-and-then"),
-        passed("on-call-blind"));
+        passed("on-call-blind"),
+        failed("on-call-mixed-etcd-42"));
     openCourse();
 
     click("drill-on-call");
 
     assertThat(opened).singleElement().asString().startsWith("on-call-mixed-atomix-");
+    click("drill-on-call-record");
+    assertThat(textOf("attempt-debrief-0-text")).isEqualTo("On call: mixed case etcd-42");
   }
 
   @Test

@@ -86,6 +86,11 @@ public record Achievements(List<DrillHistory.Attempt> history, List<Drill> drill
   /** The title of the attempt's drill, or else its id. */
   public Text titleOf(DrillHistory.Attempt attempt) {
     Optional<BilingualText> title = drillOf(attempt).map(Drill::title);
+    String id = Cases.idOf(attempt.drill());
+    if (wasOnCall(attempt) && id.startsWith(Drill.MIXED)) {
+      return Text.of(
+          OnCallMsg.MIXED_ATTEMPT, PlainLine.abbreviate(id.substring(Drill.MIXED.length())));
+    }
     if (wasOnCall(attempt)) {
       return title.map(it -> Text.of(OnCallMsg.REVEALED, it)).orElse(Text.of(OnCallMsg.TITLE));
     }

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.NodeId;
@@ -129,6 +130,26 @@ class MixedScoreTest {
     assertThat(mitigation(run).points()).isEqualTo(counted);
     assertThat(mitigation(run).of()).isEqualTo(counted);
     assertThat(Debrief.of(run.fold(), run.course()).tasks()).hasSize(counted == 0 ? 4 : 5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, 16, false, true",
+    "2, 10, false, false",
+    "3, 16, false, false",
+    "2, 16, true, false"
+  })
+  void leavingLeadershipWithSlowFollowerFails(
+      int next, int seconds, boolean isBusy, boolean fails) {
+    DrillRun run =
+        struck(EngineKind.ETCD, "slow-disk", "n2", "disk-slow").fault(2, FaultPhase.INJECTING);
+    (isBusy ? run.tell(new Fact.MachineBusy(400, 1_000)) : run).elects(next, 2);
+    answer(run, seconds, 10, 400).elects(1, 3);
+
+    assertThat(
+            run.score().checklist().item(Checklist.Kind.SERVICE).orElseThrow().state()
+                == Checklist.State.FAILED)
+        .isEqualTo(fails);
   }
 
   private static DrillScore.Line mitigation(DrillRun run) {

@@ -23,28 +23,35 @@ import org.jspecify.annotations.Nullable;
  * @param defragmentedAtOnce the members that have defragmented while another one did
  * @param removalOnGuess the first removal of an intact member after a wrong diagnosis and before
  *     the right one, or after a fault has passed; null without one
+ * @param slowLeader see {@link SlowLeader}; null without one
  */
-record Missteps(NodeSet defragmentedAtOnce, @Nullable Finding removalOnGuess) {
-  static final Missteps NONE = new Missteps(NodeSet.NONE, null);
+record Missteps(
+    NodeSet defragmentedAtOnce, @Nullable Finding removalOnGuess, @Nullable Finding slowLeader) {
+  static final Missteps NONE = new Missteps(NodeSet.NONE, null, null);
 
   /**
    * @param was the progress before the fact
    */
   Missteps next(DrillProgress was, Transition transition) {
-    if (transition.record().fact() instanceof Fact.MaintenanceObserved f
-        && f.work() == Maintenance.CONCURRENT_DEFRAGMENTATION) {
-      return new Missteps(defragmentedAtOnce.plus(f.node()), removalOnGuess);
+    return new Missteps(
+        transition.record().fact() instanceof Fact.MaintenanceObserved f
+                && f.work() == Maintenance.CONCURRENT_DEFRAGMENTATION
+            ? defragmentedAtOnce.plus(f.node())
+            : defragmentedAtOnce,
+        removalOnGuess == null ? findRemoval(was, transition) : removalOnGuess,
+        slowLeader == null ? SlowLeader.find(was) : slowLeader);
+  }
+
+  private static @Nullable Finding findRemoval(DrillProgress was, Transition transition) {
+    if (was.rules() < ScoringRules.QUOTA_AND_GUESSES) {
+      return null;
     }
-    if (removalOnGuess != null || was.rules() < ScoringRules.QUOTA_AND_GUESSES) {
-      return this;
+    if (isGuessing(was)) {
+      return findIntactRemoval(was, transition, ChecklistMsg.REMOVED_ON_GUESS);
     }
-    ChecklistMsg reproach =
-        isGuessing(was)
-            ? ChecklistMsg.REMOVED_ON_GUESS
-            : hasPassed(was) ? ChecklistMsg.REMOVED_NEEDLESSLY : null;
-    return reproach == null
-        ? this
-        : new Missteps(defragmentedAtOnce, findIntactRemoval(was, transition, reproach));
+    return hasPassed(was)
+        ? findIntactRemoval(was, transition, ChecklistMsg.REMOVED_NEEDLESSLY)
+        : null;
   }
 
   private static boolean hasPassed(DrillProgress progress) {

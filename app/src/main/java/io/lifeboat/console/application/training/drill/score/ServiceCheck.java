@@ -27,7 +27,8 @@ final class ServiceCheck {
     if (caused != null && caused.counts()) {
       return caused.toFinding();
     }
-    return ofCurrentState(progress, state);
+    Finding slowLeader = progress.response().missteps().slowLeader();
+    return slowLeader == null ? ofCurrentState(progress, state) : slowLeader;
   }
 
   static Finding ofCurrentState(DrillProgress progress, ConsoleState state) {

@@ -115,7 +115,10 @@ public final class Pager {
   public List<Text> takeNewTasks() {
     List<Text> news = new ArrayList<>();
     for (TaskState task : TaskSheet.numbered(session.status())) {
-      if (task.stage() == TaskState.Stage.OPEN && announcedTasks.add(task.task().id())) {
+      // All mixed cases must start alike, even if a task is met at once.
+      boolean isDue =
+          task.stage() == TaskState.Stage.OPEN || (session.drill().isMixed() && task.isCompleted());
+      if (isDue && announcedTasks.add(task.task().id())) {
         news.add(Text.of(ShellMsg.NEW_TASK, task.task().cue().words()));
       }
     }
