@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 /** Keeps identities as PEM files that only their owner can read. */
 public record IdentityFiles(Path folder) {
   private static final Duration LIFE = Duration.ofDays(90);
+
+  /** Each node number adds this much, so that no two certificates expire together. */
   private static final Duration STAGGER = Duration.ofDays(7);
 
   /** A clock that is slightly wrong must not make a new certificate invalid. */
