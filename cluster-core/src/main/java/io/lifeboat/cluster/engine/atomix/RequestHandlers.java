@@ -111,6 +111,7 @@ record RequestHandlers(AtomixComponents node) {
 
   // From a candidate
 
+  /** Atomix grants a pre-vote to any node with a current log, even while it hears a leader. */
   CompletableFuture<PollResponse> onPoll(PollRequest request) {
     if (shouldRejectCandidate(request.lastLogIndex(), request.lastLogTerm())) {
       return CompletableFuture.completedFuture(pollResponse(node.context.getTerm(), false));

@@ -51,6 +51,10 @@ final class EtcdFiles implements EngineFiles {
     }
   }
 
+  /**
+   * The next start usually fails, but only because a peer knows the member or its log. If no peer
+   * answers, or a member that joined later meets a new leader, it can start with an empty log.
+   */
   static void deleteLog(Path directory) throws IOException {
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(directory.resolve("member/wal"), "*.wal")) {
