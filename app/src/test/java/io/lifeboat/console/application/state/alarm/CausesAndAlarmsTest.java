@@ -18,18 +18,14 @@ import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One alarm for each cause, as the table in the manual says. */
+/** One alarm for each cause. {@link AlarmTablesTest} makes the manual's table from these rows. */
 class CausesAndAlarmsTest {
   private static final NodeId N1 = NodeId.of(1);
   private static final NodeId N2 = NodeId.of(2);
@@ -138,8 +134,8 @@ class CausesAndAlarmsTest {
       }
     };
 
-    private final String cause;
-    private final String alarm;
+    final String cause;
+    final String alarm;
 
     Row(String cause, String alarm) {
       this.cause = cause;
@@ -194,22 +190,6 @@ class CausesAndAlarmsTest {
           .singleElement()
           .asString()
           .startsWith(row.alarm);
-    }
-  }
-
-  @Test
-  void documentedCauseTableMatchesTestCases() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "reference", "alarms.md"));
-    String table = page.substring(page.indexOf("## One alarm for each cause"));
-    List<String> rows =
-        Pattern.compile("(?m)^\\| ([A-Z][^|]*) \\| ([^|]*) \\|")
-            .matcher(table.substring(0, table.indexOf("\n## ")))
-            .results()
-            .map(found -> found.group(1) + ": " + found.group(2))
-            .toList();
-    assertThat(rows).hasSameSizeAs(Row.values());
-    for (Row row : Row.values()) {
-      assertThat(rows).anyMatch(said -> said.startsWith(row.cause + ": " + row.alarm));
     }
   }
 

@@ -12,49 +12,46 @@ import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.fault.FaultCapability;
 import io.lifeboat.cluster.fault.FaultDefinition;
 import io.lifeboat.cluster.fault.Faults;
+import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.scenario.ScenarioFormat;
 import io.lifeboat.cluster.scenario.StepKinds;
+import io.lifeboat.console.application.FieldCells;
+import io.lifeboat.console.application.ManualTable;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The reference's table of faults is made from their descriptions and texts. */
-class FaultTableTest {
-  private static final Path PAGE = Path.of("../docs/reference/scenarios.md");
-  private static final Path GENERATED = Path.of("target/golden/scenarios.md");
-  private static final String HEAD =
-      "| `do` | fields | needs | with its defaults |\n|---|---|---|---|\n";
+/** The reference's tables of a scenario's fields, steps and checks are made from its format. */
+class ScenarioTablesTest {
   private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
 
-  @Test
-  void referenceListsEveryFaultOfANodeOrOfTheCluster() throws IOException {
-    String page = Files.readString(PAGE);
-    int start = page.indexOf(HEAD) + HEAD.length();
-    String rows = faults().map(FaultTableTest::row).collect(Collectors.joining());
-    String current =
-        page.substring(0, start) + rows + page.substring(page.indexOf("\n\n", start - 1) + 1);
-    Files.createDirectories(GENERATED.getParent());
-    Files.writeString(GENERATED, current);
+  /** The page describes these once, above the tables. */
+  private static final List<String> IN_EVERY_STEP =
+      List.of("do", "atMs", "expect", "when", "whenNode", "withinMs");
 
-    assertThat(page.lines())
-        .as("The table is out of date. Run: cp app/%s docs/reference/", GENERATED)
-        .containsExactlyElementsOf(current.lines().toList());
+  @Test
+  void referenceIsCurrent() throws IOException {
+    ManualTable.verify(
+        "scenarios.md",
+        FieldCells.tableOfFields("field", ScenarioFormat.SHAPE),
+        faultTable(),
+        otherStepTable(),
+        checkTable());
   }
 
   @ParameterizedTest
@@ -75,38 +72,37 @@ class FaultTableTest {
                     || fault.description().targets() == Targets.CLUSTER);
   }
 
-  private static String row(FaultDefinition<?> fault) {
-    String fields =
-        StepKinds.TIMED.kinds().get(fault.word()).properties().stream()
-            .filter(field -> StepKinds.fields(fault.word()).contains(field.name()))
-            .map(
-                field ->
-                    "`"
-                        + field.name()
-                        + (field.isRequired() ? "`" : "`?")
-                        + range(fault, field.name()))
-            .collect(Collectors.joining(", "));
-    return "| `%s` | %s | %s | %s |\n"
-        .formatted(
-            fault.word(), fields, needs(fault), ENGLISH.format(preview(fault)).replace("|", "\\|"));
+  private static ManualTable faultTable() {
+    ManualTable table = new ManualTable("`do`", "fields", "needs", "with its defaults");
+    FieldCells fields = new FieldCells();
+    for (FaultDefinition<?> fault : faults().toList()) {
+      table.add(
+          "`" + fault.word() + "`",
+          fields.of(StepKinds.IN_SCENARIO.kinds().get(fault.word()), IN_EVERY_STEP),
+          needs(fault),
+          ENGLISH.format(preview(fault)));
+    }
+    return table;
   }
 
-  private static String range(FaultDefinition<?> fault, String field) {
-    return fault.description().parameters().stream()
-        .filter(parameter -> parameter.name().equals(field))
-        .map(
-            it ->
-                " ("
-                    + (it.hasUpperLimit()
-                        ? plain(it.min()) + " to " + plain(it.max())
-                        : "at least " + plain(it.min()))
-                    + (it.fallback() == null ? "" : "; default " + plain(it.fallback()))
-                    + ")")
-        .collect(Collectors.joining());
+  private static ManualTable otherStepTable() {
+    ManualTable table = new ManualTable("`do`", "fields", "effect");
+    FieldCells fields = new FieldCells();
+    Map<String, Shape.Obj> steps = new LinkedHashMap<>(StepKinds.IN_SCENARIO.kinds());
+    faults().forEach(fault -> steps.remove(fault.word()));
+    steps.forEach((word, step) -> table.add("`" + word + "`", fields.of(step, IN_EVERY_STEP)));
+    return table;
   }
 
-  private static String plain(double number) {
-    return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+  private static ManualTable checkTable() {
+    ManualTable table = new ManualTable("`name` and fields", "holds if");
+    FieldCells fields = new FieldCells();
+    Shape.Tagged checks = (Shape.Tagged) ScenarioFormat.CHECKS.shape().item();
+    for (Map.Entry<String, Shape.Obj> check : checks.kinds().entrySet()) {
+      String own = fields.of(check.getValue(), List.of("name", "expect"));
+      table.add("`" + check.getKey() + "`" + (own.isEmpty() ? "" : " with " + own));
+    }
+    return table;
   }
 
   /** What a reader must choose. What depends on the machine is left to the program's message. */
