@@ -69,10 +69,12 @@ check_hashes() {
   [ "$(wc -l <<<"$status") $(wc -w <<<"$odd")" = '3 1' ] && echo file-damage "$(members "/$odd/")"
 }
 
-# Both other members must see it far away, and its reads must still be slow.
+is_quick() { for _ in 1 2 3; do on "$1" endpoint health 2>&1; done | grep -qE 'took = ([0-9]{1,2}|1[0-4][0-9])\.[0-9]*ms|µs'; }
+
+# Both other members must see it far away, and its reads must still be slow. A slow leader slows all reads.
 check_links() {
-  for member in $leader $(members '!/, true, /'); do
-    for _ in 1 2 3; do on $member endpoint health 2>&1; done | grep -qE 'took = ([0-9]{1,2}|1[0-4][0-9])\.[0-9]*ms|µs' && continue
+  for member in $(if is_quick "$leader"; then members '!/, true, /'; else echo $leader; fi); do
+    is_quick $member && continue
     id=$(id_of $member)
     for peer in $(members NF); do metric $peer "round_trip_time_seconds_sum.*$id"; done |
       awk -v member=$member '$2 > 0.15 {far++} END {if (far > 1) print "link-slow", member}'
