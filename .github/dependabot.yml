@@ -1,0 +1,15 @@
+version: 2
+updates:
+  - package-ecosystem: maven
+    directory: /
+    schedule: { interval: monthly }
+    groups:
+      # A major version gets a pull request of its own.
+      libraries:
+        update-types: [minor, patch]
+  - package-ecosystem: github-actions
+    directories: [/, /.github/actions/*]
+    schedule: { interval: monthly }
+    groups:
+      actions:
+        patterns: ["*"]
