@@ -50,6 +50,7 @@ final class ManualChecker {
   private static final Set<String> FOREIGN_NAMES =
       Set.of(
           "Backspace",
+          "Cmd",
           "Ctrl",
           "Delete",
           "End",
