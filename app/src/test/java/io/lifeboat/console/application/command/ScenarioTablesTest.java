@@ -73,7 +73,7 @@ class ScenarioTablesTest {
   }
 
   private static ManualTable faultTable() {
-    ManualTable table = new ManualTable("`do`", "fields", "needs", "with its defaults");
+    ManualTable table = new ManualTable("`do`", "fields", "needs", "example");
     FieldCells fields = new FieldCells();
     for (FaultDefinition<?> fault : faults().toList()) {
       table.add(
