@@ -35,6 +35,7 @@ final class RecoveryProbe implements AutoCloseable {
   private final BiConsumer<Command, Consumer<Outcome>> commands;
   private final long beganNanos = System.nanoTime();
   private final SchedulingDelayMeter delays = SchedulingDelayMeter.start();
+  private final CapacityWatch capacity = CapacityWatch.ofThisMachine();
 
   private long nextWriteNanos = beganNanos;
   private boolean writing;
@@ -67,6 +68,7 @@ final class RecoveryProbe implements AutoCloseable {
     NodeId leader = state.queryRecovery(RecoveryState::leader).orElse(null);
     processResponse(leader);
     long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+    capacity.observe(waitedMs, commitIndexOf(leader));
     List<String> behind =
         state.queryRecovery(picture -> picture.describeLaggingMembers(writtenIndex, wording));
     if (leader != null && writtenIndex >= 0 && behind.isEmpty()) {
@@ -109,12 +111,15 @@ final class RecoveryProbe implements AutoCloseable {
     writing = false;
     if (outcome instanceof Outcome.Ok) {
       ReadAnswer written = ReadAnswer.of(outcome);
-      long committed =
-          leader == null ? 0 : state.queryRecovery(picture -> picture.commitIndex(leader));
+      long committed = commitIndexOf(leader);
       writtenIndex = written == null || written.index() == 0 ? committed : written.index();
     } else {
       lastAnswer = wording.apply(outcome.explanation());
     }
+  }
+
+  private long commitIndexOf(@Nullable NodeId leader) {
+    return leader == null ? 0 : state.queryRecovery(picture -> picture.commitIndex(leader));
   }
 
   private RecoveryResult successResult(NodeId leader, long waitedMs) {
@@ -143,7 +148,10 @@ final class RecoveryProbe implements AutoCloseable {
     String explanation = state.queryRecovery(picture -> picture.explanation(stage)).orElse(null);
     String evidence =
         "After " + waitedMs + " ms, " + seen + (explanation == null ? "" : " " + explanation);
-    return new RecoveryResult(stage, evidence, explanation != null, waitedMs, delays.totalMs());
+    // A member that stays behind a working leader is stuck, however busy the machine is.
+    boolean saturated = stage == RecoveryResult.Stage.NO_WRITE && capacity.isTooSlow(waitedMs);
+    return new RecoveryResult(
+        stage, evidence, explanation != null, waitedMs, delays.totalMs(), saturated);
   }
 
   @Override

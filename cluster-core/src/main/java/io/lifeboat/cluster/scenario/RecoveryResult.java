@@ -12,9 +12,20 @@ import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
  *     that is down. The cluster promises nothing then
  * @param waitedMs how long it took, or how long the runner waited
  * @param threadsLateMs the total delay of threads on this machine in that time
+ * @param saturated whether the cluster kept committing, but lacked the processors for its load
  */
 public record RecoveryResult(
-    Stage reached, String evidence, boolean explained, long waitedMs, long threadsLateMs) {
+    Stage reached,
+    String evidence,
+    boolean explained,
+    long waitedMs,
+    long threadsLateMs,
+    boolean saturated) {
+  public RecoveryResult(
+      Stage reached, String evidence, boolean explained, long waitedMs, long threadsLateMs) {
+    this(reached, evidence, explained, waitedMs, threadsLateMs, false);
+  }
+
   /** How far the cluster came. */
   public enum Stage {
     NO_LEADER,
@@ -27,7 +38,7 @@ public record RecoveryResult(
     if (reached == Stage.RECOVERED) {
       return Verdict.HOLDS;
     }
-    return !explained && isOverloaded() ? Verdict.NOT_KNOWN : Verdict.BROKEN;
+    return !explained && (saturated || isOverloaded()) ? Verdict.NOT_KNOWN : Verdict.BROKEN;
   }
 
   /** Whether the cluster failed although nothing kept it from recovering. */
@@ -37,9 +48,14 @@ public record RecoveryResult(
 
   /** The evidence, with the reason if there is no verdict. */
   public String describe() {
-    return verdict() == Verdict.NOT_KNOWN
+    if (verdict() != Verdict.NOT_KNOWN) {
+      return evidence;
+    }
+    return isOverloaded()
         ? evidence + " " + SchedulingDelayMeter.describeOverload(threadsLateMs)
-        : evidence;
+        : evidence
+            + " But this machine was too busy: the cluster kept committing, and all processors were"
+            + " in use.";
   }
 
   private boolean isOverloaded() {

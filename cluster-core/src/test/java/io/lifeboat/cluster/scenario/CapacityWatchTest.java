@@ -1,0 +1,33 @@
+package io.lifeboat.cluster.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lifeboat.cluster.checker.Verdict;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CapacityWatchTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.0, 10000, NOT_KNOWN",
+    "0.8, 10000, BROKEN",
+    "-1, 10000, BROKEN",
+    "1.0, 7000, BROKEN",
+    "1.0, 0, BROKEN"
+  })
+  void onlyClusterThatStillCommitsOnSaturatedMachineGetsNoVerdict(
+      double cpuLoad, long commitsUntilMs, Verdict verdict) {
+    CapacityWatch watch = new CapacityWatch(() -> cpuLoad);
+    for (long ms = 0; ms <= 10_000; ms += 100) {
+      watch.observe(ms, 50 + Math.min(ms, commitsUntilMs));
+    }
+
+    RecoveryResult result =
+        new RecoveryResult(
+            RecoveryResult.Stage.NO_WRITE, "No write.", false, 10_000, 0, watch.isTooSlow(10_000));
+
+    assertThat(result.verdict()).isEqualTo(verdict);
+    assertThat(result.describe().contains("too busy")).isEqualTo(verdict == Verdict.NOT_KNOWN);
+  }
+}
