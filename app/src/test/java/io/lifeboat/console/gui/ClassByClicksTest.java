@@ -113,8 +113,15 @@ class ClassByClicksTest extends ClassConsoleTest {
           () -> isThere("class-state") && textOf("class-state").equals("On call · seed 42"));
 
       focus("class-drill");
-      press(KeyCode.UP);
-      await("the other cases", () -> list.getButtonCell().getText().equals("On call with etcdctl"));
+      for (String cases :
+          List.of(
+              "On call with etcdctl",
+              "Mixed case on Raft",
+              "Mixed case on Paxos",
+              "Mixed case on etcd")) {
+        press(KeyCode.UP);
+        await(cases, () -> list.getButtonCell().getText().equals(cases));
+      }
       press(KeyCode.UP);
       await("the choice", () -> list.getButtonCell().getText().equals("A majority on one host"));
       click("class-start");

@@ -321,7 +321,7 @@ class DrillByClicksTest extends GuiTest {
     assertThat(recorded.percent()).isEqualTo(Integer.parseInt(total.group(3)));
     // How long clients were without service depends on the machine, too.
     assertThat(recorded.lines())
-        .as("for everything that the trainee did")
+        .as("for everything that the trainee did: %s", recorded.lines())
         .filteredOn(line -> line.points() < line.of() || line.points() < 0)
         .extracting(DrillScore.Line::subject)
         .isSubsetOf("serve");

@@ -26,10 +26,10 @@ public enum OnCall {
   /** The plain cases that are solved in the console. */
   IN_CONSOLE(EngineKind.ATOMIX, false, OnCallMsg.TITLE),
   /** The plain cases on an external engine, which are solved with its own tools. */
-  IN_TERMINAL(EngineKind.ETCD, false, OnCallMsg.TITLE_IN_TERMINAL),
+  IN_TERMINAL(externalEngine(), false, OnCallMsg.TITLE_IN_TERMINAL),
   MIXED_ON_ATOMIX(EngineKind.ATOMIX, true, OnCallMsg.MIXED_ON_ATOMIX),
   MIXED_ON_PAXOS(EngineKind.PAXOS, true, OnCallMsg.MIXED_ON_PAXOS),
-  MIXED_ON_ETCD(EngineKind.ETCD, true, OnCallMsg.MIXED_ON_ETCD);
+  MIXED_IN_TERMINAL(externalEngine(), true, OnCallMsg.MIXED_IN_TERMINAL);
 
   /** The name on the command line. */
   public static final String NAME = "on-call";
@@ -51,6 +51,10 @@ public enum OnCall {
     this.title = title;
     this.engine = engine;
     this.isMixed = isMixed;
+  }
+
+  private static EngineKind externalEngine() {
+    return Stream.of(EngineKind.values()).filter(EngineKind::isExternal).findFirst().orElseThrow();
   }
 
   public static OnCall of(EngineKind engine, boolean isMixed) {
@@ -156,7 +160,7 @@ public enum OnCall {
   /** The same for a seed that is chosen before the kind of case. */
   public static long portableSeedForAll(long first) {
     long seed = IN_TERMINAL.portableSeed(first);
-    return isPortable(MIXED_ON_ETCD.sourceOf(seed)) ? seed : portableSeedForAll(seed + 1);
+    return isPortable(MIXED_IN_TERMINAL.sourceOf(seed)) ? seed : portableSeedForAll(seed + 1);
   }
 
   private static boolean isPortable(Drill source) {

@@ -131,7 +131,7 @@ class MixtureTest {
   void classGetsNoFaultThatNeedsSignalsOrTracer() {
     for (long first = 0; first < 40; first += 4) {
       long seed = OnCall.portableSeedForAll(first);
-      for (OnCall cases : List.of(OnCall.IN_TERMINAL, OnCall.MIXED_ON_ETCD)) {
+      for (OnCall cases : List.of(OnCall.IN_TERMINAL, OnCall.MIXED_IN_TERMINAL)) {
         Drill drill = cases.draw(seed);
         assertThat(drill.text()).doesNotContain("\"freeze\"", "\"slow-disk\"", "\"starve-host\"");
       }

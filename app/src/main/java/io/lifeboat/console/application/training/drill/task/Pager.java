@@ -26,7 +26,7 @@ public final class Pager {
   /** How long an alert may take before the customer's complaint comes alone. */
   private static final long PAGE_MICROS = 12_000_000;
 
-  /** How long a mixed case may go unnoticed. etcd samples its round trips only every 30 s. */
+  /** How long a mixed case may go unnoticed. Round trips are sampled only every 30 s. */
   private static final long SILENCE_MICROS = 45_000_000;
 
   private final DrillSession session;
