@@ -23,6 +23,7 @@ import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
+import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.Comparator;
@@ -97,6 +98,7 @@ public final class DrillPanel extends BorderPane {
     otherTeam.setId("drill-other-team");
     complaint.setId("drill-complaint");
     busyMachine.setId("drill-busy-machine");
+    busyMachine.setTooltip(Tooltips.bound(i18n.bind(DrillMsg.MACHINE_BUSY)));
     diagnosis = new DiagnosisForm(drills, i18n, this::askToPostpone);
     given.setId("drill-diagnoses");
     finish = new ActionButton("drill-finish", this::askToFinish, "small");
@@ -198,7 +200,10 @@ public final class DrillPanel extends BorderPane {
     Outstanding news = running && status != null ? status.outstanding() : Outstanding.NOTHING;
     Labels.showOrHide(complaint, i18n, news.complaint());
     Labels.showOrHide(otherTeam, i18n, news.otherTeam());
-    Labels.showOrHide(busyMachine, i18n, news.busyMachine());
+    // A low window has room for one line below the tasks.
+    boolean isBrief = news.busyMachine() != null && !isAtLeast(HEIGHT_FOR_EVERYTHING);
+    Labels.showOrHide(
+        busyMachine, i18n, isBrief ? Text.of(DrillMsg.MACHINE_BUSY_BRIEFLY) : news.busyMachine());
     Labels.setShown(terminal, status != null && status.workplace() != Workplace.CONSOLE);
     Labels.setShown(state, !running || watching); // A trainee has the clock above the page.
     // A trainee who starts the clock without a name is not asked again. A team has no briefing.
