@@ -35,8 +35,8 @@ public record TimersState(
     }
   }
 
-  /** Why a leader won, and when. */
-  public record Outcome(Text reason, long atMicros) {}
+  /** Why a leader won, when, and against which timers. */
+  public record Outcome(Text reason, long atMicros, List<Timer> race) {}
 
   public TimersState with(NodeMap<Timer> reported, List<Timer> nextRace) {
     return new TimersState(true, reported, nextRace, outcome, wonTerm);

@@ -14,6 +14,7 @@ import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Updates the election timers, and explains by them why a leader won. */
 record TimersReducer(StateBuilder builder) {
@@ -48,14 +49,25 @@ record TimersReducer(StateBuilder builder) {
   /** Explains it at once, because afterwards logs catch up. */
   void onLeaderElected(NodeId leader, long term) {
     TimersState was = builder.elections.timers();
-    Timer own = was.race().stream().filter(t -> t.node().equals(leader)).findAny().orElse(null);
-    Outcome why = own == null ? null : new Outcome(explain(was.race().getFirst(), own), builder.at);
+    List<Timer> race = was.race().isEmpty() ? raceJustDecided(was.outcome()) : was.race();
+    Timer own = race.stream().filter(t -> t.node().equals(leader)).findAny().orElse(null);
+    Outcome why =
+        own == null
+            ? null
+            : new Outcome(explain(race.getFirst(), own, was.race().isEmpty()), builder.at, race);
     builder.elections =
         builder.elections.with(
             new TimersState(was.areReported(), was.byNode(), List.of(), why, term));
   }
 
-  private Text explain(Timer first, Timer winner) {
+  /** A rival that asked at the same time can overtake the winner without another timeout. */
+  private List<Timer> raceJustDecided(@Nullable Outcome last) {
+    return last != null && builder.at - last.atMicros() < 1_000L * builder.run.electionTimeoutMs()
+        ? last.race()
+        : List.of();
+  }
+
+  private Text explain(Timer first, Timer winner, boolean hasOvertaken) {
     if (first.isLongPast(builder.at, builder.run.electionTimeoutMs())) {
       return Text.of(FactsMsg.RACE_LONG, (builder.at - first.dueMicros()) / 1e6, winner.node());
     }
@@ -70,7 +82,8 @@ record TimersReducer(StateBuilder builder) {
       return Text.of(FactsMsg.RACE_WON, first.node(), first.timeoutMs(), least, 2 * least);
     }
     long lagMs = Math.max(0, winner.dueMicros() - first.dueMicros()) / 1_000;
-    boolean isClose = !first.equals(winner) && lagMs < builder.run.heartbeatMs() / 2;
+    boolean isClose =
+        !first.equals(winner) && (hasOvertaken || lagMs < builder.run.heartbeatMs() / 2);
     FactsMsg result = first.equals(winner) ? FactsMsg.RACE_WON_LATER : FactsMsg.RACE_LOST;
     Text setback = Text.of(setback(first.node(), lost, isClose));
     return Text.of(result, first.node(), first.timeoutMs(), setback, winner.node(), lagMs);

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.trainee.TraineeFilter;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** The arcs of the election timers, and what the ring says about them. */
@@ -136,6 +137,17 @@ class ElectionSceneTest {
     assertThat(summary(n3Wins(n2First().killed(2)))).contains("failed before it could win");
     assertThat(summary(n2First().pause(2).ranOut(3, 544).ready(3, 2).state()))
         .contains("almost the same time. The timer of n3 ran out 3 ms later");
+  }
+
+  @Test
+  void rivalThatOvertakesWinnerIsExplainedButLaterHandoverIsNot() {
+    Supplier<Facts> n2Wins =
+        () -> n2First().pause(70).ranOut(3, 611).ready(2, 2).heard(4, 2, 2).heard(5, 2, 2);
+
+    assertThat(summary(n2Wins.get().pause(30).ready(3, 3).state()))
+        .contains("almost the same time")
+        .endsWith("n3 won.");
+    assertThat(summary(n2Wins.get().pause(600).ready(3, 3).state())).isEmpty();
   }
 
   @Test
