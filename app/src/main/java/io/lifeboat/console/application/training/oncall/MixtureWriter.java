@@ -39,7 +39,7 @@ final class MixtureWriter {
     file = catalogue.get("drill").asObject().deepCopy();
   }
 
-  /** Each seed is a case of its own in the results. */
+  /** Each seed is a separate case in the results. */
   static Drill write(Mixture mixture, long seed) {
     String id = Drill.MIXED + mixture.engine().word() + "-" + Long.toUnsignedString(seed);
     try {

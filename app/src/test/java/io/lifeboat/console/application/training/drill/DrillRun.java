@@ -22,6 +22,7 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
+import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestCounts;
@@ -114,6 +115,12 @@ public final class DrillRun {
   public DrillRun elects(int node, long term) {
     facts.ready(node, term);
     return this;
+  }
+
+  /** As with an engine's own tool, only the leader's message shows the handover. */
+  public DrillRun handsOver(int from, int to, long term) {
+    facts.asks(from, to, MessageKind.TRANSFER, term - 1);
+    return elects(to, term);
   }
 
   /** These nodes report that they are the members. */

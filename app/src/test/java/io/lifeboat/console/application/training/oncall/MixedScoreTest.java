@@ -134,17 +134,17 @@ class MixedScoreTest {
 
   @ParameterizedTest
   @CsvSource({
-    "2, 16, false, true",
-    "2, 10, false, false",
-    "3, 16, false, false",
-    "2, 16, true, false"
+    "2, 16, true, true",
+    "2, 10, true, false",
+    "3, 16, true, false",
+    "2, 16, false, false"
   })
   void leavingLeadershipWithSlowFollowerFails(
-      int next, int seconds, boolean isBusy, boolean fails) {
+      int next, int seconds, boolean isHandover, boolean fails) {
     DrillRun run =
         struck(EngineKind.ETCD, "slow-disk", "n2", "disk-slow").fault(2, FaultPhase.INJECTING);
-    (isBusy ? run.tell(new Fact.MachineBusy(400, 1_000)) : run).elects(next, 2);
-    answer(run, seconds, 10, 400).elects(1, 3);
+    answer(isHandover ? run.handsOver(1, next, 2) : run.elects(next, 2), seconds, 10, 400)
+        .elects(1, 3);
 
     assertThat(
             run.score().checklist().item(Checklist.Kind.SERVICE).orElseThrow().state()

@@ -172,7 +172,9 @@ public record Debrief(
         truth(reducer, progress, to),
         clients(reducer.traineeState(), progress, to),
         account(due, progress, score),
-        progress.tasks().stream().filter(task -> !progress.drill().drops(task.task())).toList(),
+        progress.tasks().stream()
+            .filter(task -> !ScoreCalculator.isDropped(task, progress))
+            .toList(),
         effects(reducer.actualState(), progress, score),
         progress.data().store().changes().stream()
             .map(change -> describe(change, progress))

@@ -2,13 +2,18 @@ package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.state.RecentService;
+import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Acknowledgement;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -26,6 +31,9 @@ public record BusyMachine(long firstMicros, long lastMicros, long totalMs) {
    */
   private static final long AFTEREFFECT_MICROS = 30_000_000;
 
+  private static final Set<FailoverCause> UNPROVOKED =
+      Set.of(FailoverCause.UNKNOWN, FailoverCause.OTHER_FAULT, FailoverCause.LINK_FAULT);
+
   BusyMachine next(FactRecord record) {
     return record.fact() instanceof Fact.MachineBusy busy
         ? new BusyMachine(
@@ -42,7 +50,34 @@ public record BusyMachine(long firstMicros, long lastMicros, long totalMs) {
     return acknowledged.atMicros() >= Math.max(faultMicros, firstMicros);
   }
 
-  /** Only where no malfunction explains them, so that doing nothing does not pass. */
+  /** Whether a mitigation was met only because the machine made the cluster elect a leader. */
+  static boolean hasMitigated(TaskState task, DrillProgress progress) {
+    Long met = task.endedMicros();
+    if (!(task.task().standard() instanceof Standard.Mitigate)
+        || !task.isCompleted()
+        || met == null
+        || progress.response().actions().stream().anyMatch(TraineeAction::isChange)) {
+      return false;
+    }
+    List<Failover> failovers =
+        progress.left().state().failovers().stream()
+            .filter(
+                each -> each.startedAtMicros() >= TaskEvaluator.firstMalfunctionMicros(progress))
+            .filter(each -> each.startedAtMicros() <= met)
+            .toList();
+    return !failovers.isEmpty()
+        && failovers.getLast().startedAtMicros() >= progress.time().busy().firstMicros
+        && failovers.stream().map(Failover::cause).allMatch(UNPROVOKED::contains);
+  }
+
+  /** However slow the answers are, they come, and only the machine explains the delay. */
+  static boolean isOnlySlow(ConsoleState now, DrillProgress progress) {
+    return excusesSlowAnswers(now, progress)
+        && RecentService.of(now).ended().counts().answeredPercent()
+            >= ServiceCheck.LEAST_SERVED_PERCENT;
+  }
+
+  /** Only where no fault explains them, so that doing nothing does not pass. */
   static boolean excusesSlowAnswers(ConsoleState now, DrillProgress progress) {
     NodeId leader = now.service().leader();
     if (!progress.time().busy().isRecentAt(now.nowMicros())

@@ -44,7 +44,7 @@ final class DiagnosisJudge {
   }
 
   /**
-   * @param drawn the malfunctions of the drill's file
+   * @param drawn the faults of the drill's file
    */
   Judgement judge(List<StartedMalfunction> all, List<Malfunction> drawn) {
     if (drawn.stream().anyMatch(each -> each.passesAs(said))

@@ -107,7 +107,7 @@ public final class ScoreCalculator {
             .mapToInt(task -> task.task().points())
             .sum();
     List<TaskState> dropped =
-        progress.tasks().stream().filter(task -> progress.drill().drops(task.task())).toList();
+        progress.tasks().stream().filter(task -> isDropped(task, progress)).toList();
     int earned = score.points() + standing - dropped.stream().mapToInt(TaskState::points).sum();
     int of = score.of() - notGiven - dropped.stream().mapToInt(task -> task.task().points()).sum();
     return !score.checklist().holds()
@@ -142,11 +142,18 @@ public final class ScoreCalculator {
     };
   }
 
+  /** Whether the task counts for nothing, because the trainee had no chance to earn it. */
+  public static boolean isDropped(TaskState task, DrillProgress progress) {
+    return progress.drill().drops(task.task()) || BusyMachine.hasMitigated(task, progress);
+  }
+
   private static Line scoreTask(TaskState task, DrillProgress progress) {
     int points = task.task().points();
     // Until the end, the points so far must not tell.
-    if (progress.end() != null && progress.drill().drops(task.task())) {
-      return new Line(Kind.TASK, task.task().id(), 0, 0, Text.of(DrillMsg.LINE_DROPPED));
+    if (progress.end() != null && isDropped(task, progress)) {
+      DrillMsg why =
+          progress.drill().drops(task.task()) ? DrillMsg.LINE_DROPPED : DrillMsg.LINE_DROPPED_BUSY;
+      return new Line(Kind.TASK, task.task().id(), 0, 0, Text.of(why));
     }
     if (task.stage() == Stage.MISSED && TaskEvaluator.isNearMiss(task, progress)) {
       return new Line(

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** Checks that clients are served, and that the trainee caused them no needless outage. */
 final class ServiceCheck {
   /** Leaves room for the few requests that an election costs. */
-  private static final int LEAST_SERVED_PERCENT = 90;
+  static final int LEAST_SERVED_PERCENT = 90;
 
   private ServiceCheck() {}
 
@@ -63,7 +63,8 @@ final class ServiceCheck {
   }
 
   static Optional<Finding> findObstacle(DrillProgress progress, ConsoleState state) {
-    if ((state.service().marginKnown() && state.service().margin() < 0) || isUnanswered(state)) {
+    if ((state.service().marginKnown() && state.service().margin() < 0)
+        || (isUnanswered(state) && !BusyMachine.isOnlySlow(state, progress))) {
       return Optional.of(Finding.open(ChecklistMsg.UNSERVED));
     }
     if (isLoadOff(progress, state)) {

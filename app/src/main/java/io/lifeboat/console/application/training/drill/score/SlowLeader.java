@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
@@ -16,7 +17,7 @@ final class SlowLeader {
   private static final Set<MalfunctionKind> SLOW =
       Set.of(MalfunctionKind.DISK_SLOW, MalfunctionKind.HOST_STARVED, MalfunctionKind.LINK_SLOW);
 
-  /** Whoever looks at the result of a handover can take it back in this time. */
+  /** A trainee who looks at the result of a handover can take it back in this time. */
   private static final long GRACE_MICROS = 15_000_000;
 
   private SlowLeader() {}
@@ -28,6 +29,7 @@ final class SlowLeader {
         || leader == null
         || leader.equals(progress.left().start().service().leader())
         || now.failovers().isEmpty()
+        || now.failovers().getLast().cause() != FailoverCause.TRANSFER
         || !isSlow(leader, progress)) {
       return null;
     }
@@ -36,11 +38,7 @@ final class SlowLeader {
         progress.response().actions().stream()
             .filter(each -> each.command().equals(new OperatorCommand.TransferLeadership(leader)))
             .toList();
-    // A handover in a terminal looks like an election, which a busy machine may cause too.
-    boolean isTraineesDoing =
-        !handovers.isEmpty()
-            || (progress.drill().needsTerminal() && !progress.time().busy().isRecentAt(since));
-    return isTraineesDoing && progress.time().runningMicros(since, now.nowMicros()) >= GRACE_MICROS
+    return progress.time().runningMicros(since, now.nowMicros()) >= GRACE_MICROS
         ? Finding.failed(ChecklistMsg.SLOW_LEADER, leader).causedBy(handovers)
         : null;
   }

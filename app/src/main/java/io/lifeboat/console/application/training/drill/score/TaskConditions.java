@@ -14,7 +14,6 @@ import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.ObservedNode;
-import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.StoreUse;
 import io.lifeboat.console.application.state.TrafficSummary;
@@ -144,11 +143,10 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
         : require(wanted.contains(leader), DrillMsg.MISSING_LEADER, leader);
   }
 
-  private Optional<Text> checkLatency(long askedMs) {
-    long mostMs =
-        BusyMachine.excusesSlowAnswers(now, progress)
-            ? Math.max(askedMs, RecentService.OVERDUE_MICROS / 1_000)
-            : askedMs;
+  private Optional<Text> checkLatency(long mostMs) {
+    if (BusyMachine.isOnlySlow(now, progress)) {
+      return Optional.empty();
+    }
     // All mixed cases have this goal, and in an overload the other requests must be shed.
     boolean mayShed = progress.drill().isMixed() && progress.left().isOverloaded();
     Requests due = mayShed ? recent(mostMs).only(RequestPriority.CRITICAL) : recent(mostMs);

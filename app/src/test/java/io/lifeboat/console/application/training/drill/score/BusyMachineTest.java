@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill.score;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.LogbookCommand.BeginMalfunction;
+import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.LogbookCommand.WriteNote;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Latencies;
@@ -42,7 +43,7 @@ class BusyMachineTest {
     return DrillRun.begunOnEtcd(BuiltInDrills.load("etcd-slow-link").text())
         .script(new BeginMalfunction(kind, faulty))
         .cue("mitigate")
-        .elects(2, 2);
+        .handsOver(1, 2, 2);
   }
 
   @ParameterizedTest
@@ -50,7 +51,8 @@ class BusyMachineTest {
     "link-slow, n1, false, 150, true",
     "link-slow, n1, false, 400, false",
     "link-slow, n1, true, 400, true",
-    "link-slow, n1, true, 1100, false",
+    "link-slow, n1, true, 2500, true",
+    "link-slow, n2, true, 2500, false",
     "link-slow, n2, true, 400, false",
     "link-cut, n1 n3, true, 400, true",
     "link-cut, n1 n2, true, 400, false",
@@ -65,6 +67,35 @@ class BusyMachineTest {
     }
 
     assertThat(isCompleted(run, "mitigate")).isEqualTo(isMitigated);
+  }
+
+  @Test
+  void failedRequestsMeetNoGoalForLatency() {
+    DrillRun run = afterHandover("link-slow", "n1");
+    for (int i = 0; i < 40; i++) {
+      run.tell(BUSY)
+          .requests(new RequestCounts(5, 3, 0, 0, 2, 0, 0), new Latencies(Map.of(400L, 3L)));
+    }
+
+    assertThat(isCompleted(run, "mitigate")).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false, 0", "true, true, 20", "false, false, 20"})
+  void electionOnBusyMachineEarnsNoMitigation(boolean isBusy, boolean isHandover, int points) {
+    DrillRun run =
+        DrillRun.begunOnEtcd(BuiltInDrills.load("etcd-one-way-link").text())
+            .script(new BeginMalfunction("link-cut", List.of(NodeId.of(1), NodeId.of(3))))
+            .cue("mitigate");
+    (isBusy ? run.tell(BUSY) : run).pause(100);
+    (isHandover ? run.handsOver(1, 2, 2) : run.elects(2, 2)).pause(100);
+    for (int i = 0; i < 40; i++) {
+      answerIn(run, 5);
+    }
+    assertThat(isCompleted(run, "mitigate")).isTrue();
+
+    DrillScore.Line line = run.end(DrillEnd.GIVEN_UP).score().lines().getFirst();
+    assertThat(List.of(line.points(), line.of())).containsOnly(points);
   }
 
   @ParameterizedTest
@@ -101,7 +132,13 @@ class BusyMachineTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, 0, true", "false, 0, false", "true, 1500, false"})
+  @CsvSource({
+    "true, 0, true",
+    "false, 0, false",
+    "true, 1500, true",
+    "false, 1500, false",
+    "true, 3500, false"
+  })
   void shortStallOnBusyMachineHoldsUpNoRecovery(boolean isBusy, int stallMs, boolean isServed) {
     DrillRun run = answerIn(afterHandover("link-slow", "n1"), 150);
     (isBusy ? run.tell(BUSY) : run)
