@@ -4,7 +4,7 @@ updates:
     directory: /
     schedule: { interval: monthly }
     groups:
-      # A major version gets a pull request of its own.
+      # A major version gets a separate pull request.
       libraries:
         update-types: [minor, patch]
   - package-ecosystem: github-actions
