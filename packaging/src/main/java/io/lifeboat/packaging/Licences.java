@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Checks that every component has a licence that allows shipping it with Lifeboat, and copies the
  * licence texts into the image.
  */
-final class Licences {
+record Licences(Rules rules) {
   /** The content of the rules file, which docs/packaging.md explains. */
   record Rules(
       Set<String> allowed,
@@ -39,12 +39,6 @@ final class Licences {
       Pattern.compile(
           "(META-INF/)?(LICEN[CS]E|NOTICE|COPYING|THIRD.PARTY)[^/]*", Pattern.CASE_INSENSITIVE);
   private static final String TEXT = ".txt";
-
-  private final Rules rules;
-
-  Licences(Rules rules) {
-    this.rules = rules;
-  }
 
   /**
    * Arguments: the bill of materials, the folder of rules and texts, the jars, and the output

@@ -155,7 +155,6 @@ public final class FailoverTracker {
 
   private FailoverTracker fold(FactRecord record, LeaderLossContext previous, long at) {
     return switch (record.fact()) {
-      case Fact.Level _ -> this;
       case Fact.ClusterStarting f -> with(lossContext.restart(f.electionTimeoutMs()));
       case Fact.HistoryRestarted _ -> closeFailovers(Leadership.NONE);
       case Fact.NodeKilled f ->
@@ -192,68 +191,7 @@ public final class FailoverTracker {
               latest,
               loss,
               sleptMicros + ms * 1_000);
-      case Fact.ClusterStopped _,
-          Fact.FactsDropped _,
-          Fact.MachinePaused _,
-          Fact.MachineBusy _,
-          Fact.NodeStarting _,
-          Fact.NodeStartRefused _,
-          Fact.ConfigurationChanged _,
-          Fact.TermAdvanced _,
-          Fact.LogCompacted _,
-          Fact.NodeDied _,
-          Fact.ConnectionRefused _,
-          Fact.SlotsTakenOver _,
-          Fact.BallotOvertaken _,
-          Fact.MessageActedOn _,
-          Fact.VoteRefused _,
-          Fact.ElectionTimer _,
-          Fact.RecordWithheld _,
-          Fact.DiskSpace _,
-          Fact.DiskLatency _,
-          Fact.LogEntries _,
-          Fact.DamageFound _,
-          Fact.NodeQuarantined _,
-          Fact.JournalRecords _,
-          Fact.ReplicasDiffer _,
-          Fact.KeysDiffer _,
-          Fact.RepairChanged _,
-          Fact.RepairWaiting _,
-          Fact.StoreDiscarded _,
-          Fact.MaintenanceObserved _,
-          Fact.OutputSampled _,
-          Fact.StateReceived _,
-          Fact.BackupWritten _,
-          Fact.BackupChecked _,
-          Fact.BackupRestored _,
-          Fact.QuorumRecovered _,
-          Fact.HistoryResumed _,
-          Fact.RevisionSetBack _,
-          Fact.SnapshotsChecked _,
-          Fact.SpaceAlarm _,
-          Fact.StoreAlarm _,
-          Fact.KeysDeleted _,
-          Fact.KeysOverwritten _,
-          Fact.KeyChanged _,
-          Fact.OperationHistory _,
-          Fact.OperationsJudged _,
-          Fact.MessageAnswered _,
-          Fact.MessageUnanswered _,
-          Fact.FaultsBlocked _,
-          Fact.FaultsRearmed _,
-          Fact.SwitchChanged _,
-          Fact.DegradeSwitchChanged _,
-          Fact.ServiceLevelChanged _,
-          Fact.TreatmentsChanged _,
-          Fact.BreakerChanged _,
-          Fact.PolicyActivated _,
-          Fact.PolicyFaulted _,
-          Fact.PolicyRecovered _,
-          Fact.ToleranceChanged _,
-          Fact.WorkloadChanged _,
-          Fact.ServiceUnavailable _,
-          Fact.ServiceAvailable _ ->
-          this;
+      default -> this;
     };
   }
 

@@ -66,4 +66,14 @@ public record Property<S extends Shape>(String name, S shape, boolean isRequired
       String name, Shape item, int least, int most, Phrase expected) {
     return new Property<>(name, new Shape.ListOf(item, least, most, expected), least > 0);
   }
+
+  /** The same, with an error message that names the limits and the items. */
+  public static Property<Shape.ListOf> list(
+      String name, Shape item, int least, int most, FileError items) {
+    Phrase expected =
+        least == 0
+            ? FileError.LIST_AT_MOST.of(most, items.of())
+            : FileError.LIST_FROM_TO.of(least, most, items.of());
+    return list(name, item, least, most, expected);
+  }
 }

@@ -47,7 +47,7 @@ final class Checks {
           new Shape.Text(FileError.A_NAME.of(), MAX_ALARM_CHARS),
           1,
           MAX_ALARMS,
-          FileError.LIST_FROM_TO.of(1, MAX_ALARMS, FileError.ALARM_NAMES.of()));
+          FileError.ALARM_NAMES);
   private static final Property<Shape.Flag> CLEARED = Property.flag("cleared", false);
   private static final Property<Shape.Words<String>> EXPECT =
       Property.word("expect", List.of("holds", BROKEN)).optional();

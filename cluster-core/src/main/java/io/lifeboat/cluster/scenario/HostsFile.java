@@ -52,12 +52,7 @@ public final class HostsFile {
   private static final Shape.Obj HOST =
       Shape.Obj.of(FileError.AN_OBJECT.of(), NAME, HOST_ADDRESS, SSH, LIFEBOAT, PLACED);
   private static final Property<Shape.ListOf> HOSTS =
-      Property.list(
-          "hosts",
-          HOST,
-          1,
-          MAX_NODES,
-          FileError.LIST_FROM_TO.of(1, MAX_NODES, FileError.HOSTS.of()));
+      Property.list("hosts", HOST, 1, MAX_NODES, FileError.HOSTS);
 
   /**
    * Below the range from which systems choose local ports, so that a dead node's port stays free.

@@ -32,12 +32,7 @@ public final class ScenarioFormat {
   private static final Property<Shape.Whole> SETTLE =
       Property.whole("settleMs", 0, ScenarioParser.MAX_DURATION_MS, Scenario.DEFAULT_SETTLE_MS);
   public static final Property<Shape.ListOf> STEPS =
-      Property.list(
-          "steps",
-          StepKinds.IN_SCENARIO,
-          0,
-          MAX_STEPS,
-          FileError.LIST_AT_MOST.of(MAX_STEPS, FileError.STEPS.of()));
+      Property.list("steps", StepKinds.IN_SCENARIO, 0, MAX_STEPS, FileError.STEPS);
   public static final Property<Shape.ListOf> CHECKS =
       Property.list("checks", Checks.SHAPE, 1, MAX_CHECKS, FileError.SOME_CHECKS.of());
 

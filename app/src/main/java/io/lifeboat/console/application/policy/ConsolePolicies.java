@@ -14,17 +14,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Connects the policy editor with the cluster: measurements and the active policy. */
-public final class ConsolePolicies implements Measurements, PolicyActivation {
+public record ConsolePolicies(Supplier<ConsoleState> latest, CommandService commands)
+    implements Measurements, PolicyActivation {
   /** The name for a policy that no operator activated. */
   private static final String FROM_THE_START = "–";
-
-  private final Supplier<ConsoleState> latest;
-  private final CommandService commands;
-
-  public ConsolePolicies(Supplier<ConsoleState> latest, CommandService commands) {
-    this.latest = latest;
-    this.commands = commands;
-  }
 
   @Override
   public Optional<Health> current() {

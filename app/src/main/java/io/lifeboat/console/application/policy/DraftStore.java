@@ -20,7 +20,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
 
 /** Stores unsaved text, so that it survives a restart of the console. */
-final class DraftStore {
+record DraftStore(Path file) {
   private static final Logger log = LoggerFactory.getLogger(DraftStore.class);
   private static final int MAX_BYTES = 1024 * 1024;
   private static final ObjectReader READER =
@@ -28,12 +28,6 @@ final class DraftStore {
           .readerFor(UnsavedDraft.class)
           .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
-
-  private final Path file;
-
-  DraftStore(Path file) {
-    this.file = file;
-  }
 
   /**
    * An unsaved text.

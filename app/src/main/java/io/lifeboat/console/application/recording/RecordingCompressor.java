@@ -20,8 +20,10 @@ import java.util.function.Consumer;
 /**
  * Compresses a recording under its own name. One atomic rename replaces it, so after a kill it is
  * whole in one form or the other, and its notes and all references to it stay valid.
+ *
+ * @param steps lets tests look at the folder as a kill would leave it
  */
-final class RecordingCompressor {
+record RecordingCompressor(Path folder, Consumer<Step> steps) {
   private static final String PART_PREFIX = ".compressing-";
   private static final String PART_SUFFIX = ".part";
 
@@ -31,17 +33,6 @@ final class RecordingCompressor {
     WRITTEN,
     LOGGED,
     REPLACED
-  }
-
-  private final Path folder;
-  private final Consumer<Step> steps;
-
-  /**
-   * @param steps lets tests look at the folder as a kill would leave it
-   */
-  RecordingCompressor(Path folder, Consumer<Step> steps) {
-    this.folder = folder;
-    this.steps = steps;
   }
 
   /** Leaves the recording as it is if it is changed, deleted or opened in the meantime. */

@@ -29,17 +29,11 @@ import org.slf4j.LoggerFactory;
  * Computes the debrief of an attempt from its recording. The history names no file, so the
  * recording is identified by its drill, its seed and the time at which it started.
  */
-public final class RecordedDebriefs implements DebriefArchive {
+public record RecordedDebriefs(Recordings recordings) implements DebriefArchive {
   private static final Logger log = LoggerFactory.getLogger(RecordedDebriefs.class);
 
   /** Limits the search among files whose names lack the seed, such as renamed ones. */
   private static final Duration LONGEST_SESSION = Duration.ofHours(12);
-
-  private final Recordings recordings;
-
-  public RecordedDebriefs(Recordings recordings) {
-    this.recordings = recordings;
-  }
 
   /**
    * @param startedAt null if the header does not say, or cannot be read

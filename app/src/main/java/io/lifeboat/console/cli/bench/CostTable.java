@@ -9,15 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Prints the console's resource use: one line for each panel and three for the whole run. */
-final class CostTable {
+record CostTable(Messages messages) {
   private static final double MS_PER_SECOND = 1_000;
   private static final double PERCENT = 100;
-
-  private final Messages messages;
-
-  CostTable(Messages messages) {
-    this.messages = messages;
-  }
 
   List<String> lines(ConsoleCost cost) {
     List<List<String>> rows = new ArrayList<>();

@@ -29,14 +29,7 @@ import java.util.Optional;
  * Checks files for {@code check} and its older spellings. To the check of the file itself, it adds
  * the policy that the file names, and what this machine lacks.
  */
-public final class FileChecker {
-  private final Terminal terminal;
-  private final Messages messages;
-
-  public FileChecker(Terminal terminal, Messages messages) {
-    this.terminal = terminal;
-    this.messages = messages;
-  }
+public record FileChecker(Terminal terminal, Messages messages) {
 
   /** Applies a command's options to the scenario of a file. */
   public interface Options {

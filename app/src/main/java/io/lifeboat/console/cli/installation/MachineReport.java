@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Describes the machine and the installation for a bug report. Omits private data: user and host
  * names, file contents and the environment.
  */
-final class MachineReport {
+record MachineReport(Map<String, String> environment, Path home, UserDirectories directories) {
   /** The free space at a path, or at its nearest existing parent. */
   record PathSpace(String path, boolean exists, boolean writable, Bytes free) {}
 
@@ -31,16 +31,6 @@ final class MachineReport {
   private static final Logger log = LoggerFactory.getLogger(MachineReport.class);
   private static final Path OS_RELEASE = Path.of("/etc/os-release");
   private static final String PRETTY_NAME = "PRETTY_NAME=";
-
-  private final Map<String, String> environment;
-  private final Path home;
-  private final UserDirectories directories;
-
-  MachineReport(Map<String, String> environment, Path home, UserDirectories directories) {
-    this.environment = environment;
-    this.home = home;
-    this.directories = directories;
-  }
 
   static MachineReport ofThisMachine() {
     return new MachineReport(

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Formats the laboratory's results as a table. */
-final class LabTable {
+record LabTable(PrintWriter out, Messages messages) {
   private static final String NONE = "–";
   private static final double PERCENT = 100;
   private static final double SMALL = 1e-4;
@@ -21,14 +21,6 @@ final class LabTable {
       KeysByName.of(ErrorKind.class, CliMsg.class, "error-*");
   private static final KeysByName<TheoreticalMissRate.Basis> BASES =
       KeysByName.of(TheoreticalMissRate.Basis.class, CliMsg.class, "ground-*");
-
-  private final PrintWriter out;
-  private final Messages messages;
-
-  LabTable(PrintWriter out, Messages messages) {
-    this.out = out;
-    this.messages = messages;
-  }
 
   void print(LabReport report) {
     out.println(

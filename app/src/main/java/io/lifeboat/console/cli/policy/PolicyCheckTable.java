@@ -22,20 +22,12 @@ import java.util.Map;
  * Prints a policy's errors, warnings and decisions. Kinds, priorities and treatments are script
  * keywords and are not translated.
  */
-final class PolicyCheckTable {
+record PolicyCheckTable(PrintWriter out, Messages messages) {
   private static final int SHORT_HASH = 12;
   private static final int FIRST = 18;
   private static final int OTHERS = 11;
   private static final KeysByName<PolicyFault.Kind> FAULTS =
       KeysByName.of(PolicyFault.Kind.class, CliMsg.class, "policy-fault-*");
-
-  private final PrintWriter out;
-  private final Messages messages;
-
-  PolicyCheckTable(PrintWriter out, Messages messages) {
-    this.out = out;
-    this.messages = messages;
-  }
 
   void print(PolicyReport report) {
     String what =

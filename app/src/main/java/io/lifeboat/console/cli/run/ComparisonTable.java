@@ -18,16 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prints several runs side by side, one per column. A dash marks a figure that was not measured.
  */
-final class ComparisonTable {
+record ComparisonTable(PrintWriter out, Messages messages) {
   private static final String NONE = "–";
-
-  private final PrintWriter out;
-  private final Messages messages;
-
-  ComparisonTable(PrintWriter out, Messages messages) {
-    this.out = out;
-    this.messages = messages;
-  }
 
   void print(ComparisonReport report) {
     List<List<String>> rows = new ArrayList<>();

@@ -12,16 +12,8 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /** Shows the distribution of failovers, outages and unknown results across several runs. */
-final class DistributionTable {
+record DistributionTable(PrintWriter out, Messages messages) {
   private static final String NONE = "–";
-
-  private final PrintWriter out;
-  private final Messages messages;
-
-  DistributionTable(PrintWriter out, Messages messages) {
-    this.out = out;
-    this.messages = messages;
-  }
 
   void print(RepeatedReport report) {
     List<List<String>> rows = new ArrayList<>();

@@ -21,17 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Prints a human-readable report: figures, checks and verdict. Evidence is printed as it appears in
  * the report.
  */
-final class RunTable {
+record RunTable(PrintWriter out, Messages messages) {
   private static final KeysByName<Verdict> VERDICTS =
       KeysByName.of(Verdict.class, CliMsg.class, "verdict-*");
-
-  private final PrintWriter out;
-  private final Messages messages;
-
-  RunTable(PrintWriter out, Messages messages) {
-    this.out = out;
-    this.messages = messages;
-  }
 
   void print(ScenarioReport report) {
     String obstacle = report.obstacle();

@@ -11,21 +11,13 @@ import io.lifeboat.console.cli.common.CliMsg;
 import java.io.PrintWriter;
 
 /** Prints the result of a scan. */
-final class ScrubTable {
+record ScrubTable(PrintWriter out, Messages messages) {
   private static final double MB = 1e6;
   private static final double MS_PER_S = 1e3;
   private static final KeysByName<ScanVerdict> VERDICTS =
       KeysByName.of(ScanVerdict.class, CliMsg.class, "scrub-*");
   private static final KeysByName<FindingKind> FINDINGS =
       KeysByName.of(FindingKind.class, CliMsg.class, "finding-*");
-
-  private final PrintWriter out;
-  private final Messages messages;
-
-  ScrubTable(PrintWriter out, Messages messages) {
-    this.out = out;
-    this.messages = messages;
-  }
 
   void print(String node, ScanResult result) {
     out.println(messages.get(CliMsg.SCRUB_NODE, node, VERDICTS.text(result.verdict())));

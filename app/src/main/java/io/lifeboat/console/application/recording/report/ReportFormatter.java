@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The texts of a report in one language, for every format. */
-final class ReportFormatter {
+record ReportFormatter(Messages messages) {
   private static final double MICROS_PER_MS = 1_000;
   private static final double MS_PER_SECOND = 1_000;
   private static final String NONE = "–";
@@ -46,12 +46,6 @@ final class ReportFormatter {
       KeysByName.of(RepairKind.class, ReportMsg.class, "repair-*");
   private static final KeysByName<Verdict> VERDICTS =
       KeysByName.of(Verdict.class, ReportMsg.class, "*");
-
-  private final Messages messages;
-
-  ReportFormatter(Messages messages) {
-    this.messages = messages;
-  }
 
   String get(MessageKey key, Object... arguments) {
     return messages.get(key, arguments);

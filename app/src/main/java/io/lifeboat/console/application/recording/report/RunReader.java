@@ -212,26 +212,12 @@ public final class RunReader {
       }
       case ACKNOWLEDGED -> {
         if (known != null && place != null && known.acknowledgedMicros() == null) {
-          alarms.set(
-              place,
-              new RaisedAlarm(
-                  key,
-                  known.title(),
-                  known.raisedMicros(),
-                  transition.atMicros(),
-                  known.clearedMicros()));
+          alarms.set(place, known.with(transition.atMicros(), known.clearedMicros()));
         }
       }
       case CLEARED -> {
         if (known != null && place != null) {
-          alarms.set(
-              place,
-              new RaisedAlarm(
-                  key,
-                  known.title(),
-                  known.raisedMicros(),
-                  known.acknowledgedMicros(),
-                  transition.atMicros()));
+          alarms.set(place, known.with(known.acknowledgedMicros(), transition.atMicros()));
         }
       }
       case DISMISSED, SHELVED, UNSHELVED, SHELF_TIME_OVER -> {}

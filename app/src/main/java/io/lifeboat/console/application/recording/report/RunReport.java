@@ -118,6 +118,10 @@ public record RunReport(
       @Nullable Long acknowledgedMicros,
       @Nullable Long clearedMicros) {
 
+    RaisedAlarm with(@Nullable Long acknowledged, @Nullable Long cleared) {
+      return new RaisedAlarm(alarm, title, raisedMicros, acknowledged, cleared);
+    }
+
     /** The operator's response time in milliseconds; null without an acknowledgement. */
     public @Nullable Double responseMs() {
       return acknowledgedMicros == null ? null : (acknowledgedMicros - raisedMicros) / 1_000.0;

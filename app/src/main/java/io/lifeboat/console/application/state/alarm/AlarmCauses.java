@@ -21,8 +21,12 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Defines which alarms can cause others, as listed in the manual. The relation has no cycles. */
-final class AlarmCauses {
+/**
+ * Defines which alarms can cause others, as listed in the manual. The relation has no cycles.
+ *
+ * @param severalMissing whether members are missing for more than one reason
+ */
+record AlarmCauses(boolean severalMissing) {
   private static final Set<AlarmKind> AFTER_REFUSAL =
       Set.of(
           AlarmKind.CERTIFICATE_EXPIRING,
@@ -53,17 +57,6 @@ final class AlarmCauses {
 
   /** The service-wide conditions that can cause each other, causes first. */
   private static final Map<AlarmKind, Set<AlarmKind>> SERVICE = serviceAlarmCauses();
-
-  private final boolean severalMissing;
-
-  /**
-   * Finds causes among alarms.
-   *
-   * @param severalMissing whether members are missing for more than one reason
-   */
-  AlarmCauses(boolean severalMissing) {
-    this.severalMissing = severalMissing;
-  }
 
   private static Map<AlarmKind, Set<AlarmKind>> serviceAlarmCauses() {
     Map<AlarmKind, Set<AlarmKind>> causes = new EnumMap<>(AlarmKind.class);

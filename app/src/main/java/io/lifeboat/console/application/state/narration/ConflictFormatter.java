@@ -11,24 +11,18 @@ import io.lifeboat.console.application.text.Text;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Describes verdicts, conflicts and operations. */
-public final class ConflictFormatter {
+/**
+ * Describes verdicts, conflicts and operations.
+ *
+ * @param showsTimes whether times are in microseconds; if not, they only number calls and responses
+ */
+public record ConflictFormatter(boolean showsTimes) {
   private static final double MICROS_PER_SECOND = 1e6;
   private static final int LONGEST_VALUE = 24;
   private static final KeysByName<Verdict> VERDICTS =
       KeysByName.of(Verdict.class, LinearizabilityMsg.class, "verdict-*");
   private static final KeysByName<ReachedLimit.Bound> LIMITS =
       KeysByName.of(ReachedLimit.Bound.class, LinearizabilityMsg.class, "limit-*");
-
-  private final boolean showsTimes;
-
-  /**
-   * @param showsTimes whether times are in microseconds; if not, they only number calls and
-   *     responses
-   */
-  public ConflictFormatter(boolean showsTimes) {
-    this.showsTimes = showsTimes;
-  }
 
   public static Text verdict(Verdict verdict) {
     return VERDICTS.text(verdict);

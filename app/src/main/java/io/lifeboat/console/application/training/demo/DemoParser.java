@@ -47,24 +47,13 @@ public final class DemoParser {
   private static final String REVERT = CommandKind.REVERT.word();
   private static final Shape.Tagged STEP = StepKinds.TIMED.without("stage-step", REVERT);
   private static final Property<Shape.ListOf> STEPS =
-      Property.list(
-              "do",
-              STEP,
-              1,
-              MAX_STEPS,
-              FileError.LIST_FROM_TO.of(1, MAX_STEPS, FileError.STEPS.of()))
-          .optional();
+      Property.list("do", STEP, 1, MAX_STEPS, FileError.STEPS).optional();
   private static final Property<Shape.Obj> NOTES =
       BilingualText.property("notes", MAX_NOTES_CHARS).optional();
   private static final Property<Shape.Obj> CHAPTER =
       BilingualText.property("chapter", MAX_CHAPTER_CHARS).optional();
   private static final Property<Shape.ListOf> SETUP =
-      Property.list(
-          "setup",
-          STEPS.shape().item(),
-          0,
-          MAX_STEPS,
-          FileError.LIST_AT_MOST.of(MAX_STEPS, FileError.STEPS.of()));
+      Property.list("setup", STEPS.shape().item(), 0, MAX_STEPS, FileError.STEPS);
   private static final Property<Shape.Words<Condition>> UNTIL =
       Property.constant("until", Condition.NOTHING);
   private static final Property<Shape.Whole> AT_MOST =
@@ -97,12 +86,7 @@ public final class DemoParser {
   private static final Property<Shape.Obj> TITLE = BilingualText.property("title", MAX_TITLE_CHARS);
   private static final Property<Shape.Whole> MINUTES = Property.whole("minutes", 1, 60).optional();
   private static final Property<Shape.ListOf> PARTS =
-      Property.list(
-          "parts",
-          PART,
-          1,
-          MAX_PARTS,
-          FileError.LIST_FROM_TO.of(1, MAX_PARTS, FileError.PARTS.of()));
+      Property.list("parts", PART, 1, MAX_PARTS, FileError.PARTS);
 
   public static final Shape.Obj SHAPE =
       Shape.Obj.of(

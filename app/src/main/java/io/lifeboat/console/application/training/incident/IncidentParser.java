@@ -58,12 +58,7 @@ public final class IncidentParser {
   private static final Shape.Obj CAPTION =
       BilingualText.shape(FileError.A_PART.of(), MAX_CHARS, AT, StagePicture.FIELD, REAL_TIME);
   private static final Property<Shape.ListOf> CAPTIONS =
-      Property.list(
-          "captions",
-          CAPTION,
-          1,
-          MAX_CAPTIONS,
-          FileError.LIST_FROM_TO.of(1, MAX_CAPTIONS, FileError.PARTS.of()));
+      Property.list("captions", CAPTION, 1, MAX_CAPTIONS, FileError.PARTS);
 
   public static final Property<Shape.Obj> INCIDENT =
       Property.of(

@@ -35,26 +35,14 @@ import org.jspecify.annotations.Nullable;
  * files, and restarts everything that was running. Files of running nodes change while they are
  * read, so a copy would be inconsistent. Its commands are recorded as those of a script, because
  * the instructor injected no fault.
+ *
+ * @param data the data directory of the cluster
  */
-final class CheckpointSaver {
+record CheckpointSaver(
+    Cluster cluster, Path data, CheckpointStore checkpoints, InstantSource clock) {
   private static final long LIMIT_MS = 30_000;
   private static final long AGAIN_MS = 300;
   private static final long LOOK_MS = 50;
-
-  private final Cluster cluster;
-  private final Path data;
-  private final CheckpointStore checkpoints;
-  private final InstantSource clock;
-
-  /**
-   * @param data the data directory of the cluster
-   */
-  CheckpointSaver(Cluster cluster, Path data, CheckpointStore checkpoints, InstantSource clock) {
-    this.cluster = cluster;
-    this.data = data;
-    this.checkpoints = checkpoints;
-    this.clock = clock;
-  }
 
   /** Thrown when a checkpoint could not be saved. */
   static final class SaveFailedException extends Exception {

@@ -15,24 +15,17 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Runs experiments on a separate thread, because they take seconds. */
-public final class Laboratory {
+/**
+ * Runs experiments on a separate thread, because they take seconds.
+ *
+ * @param executor runs the trials; never the window's thread
+ */
+public record Laboratory(Executor executor) {
   /** More trials would take minutes. */
   public static final long MAX_TRIALS = 1_000_000;
 
   private static final KeysByName<TheoreticalMissRate.Basis> BASES =
       KeysByName.of(TheoreticalMissRate.Basis.class, DetectionMsg.class, "lab-*");
-
-  private final Executor executor;
-
-  /**
-   * Creates a laboratory on this executor.
-   *
-   * @param executor runs the trials; never the window's thread
-   */
-  public Laboratory(Executor executor) {
-    this.executor = executor;
-  }
 
   /** Creates a laboratory that uses a daemon thread for each run. */
   public static Laboratory withDaemonThreads() {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** Writes the failovers as tab-separated columns, followed by their statistics. */
-final class FailoverSpreadsheet {
+record FailoverSpreadsheet(I18n i18n) {
   private static final KeysByName<Milestone> NAMES =
       KeysByName.of(Milestone.class, FailoverMsg.class, "column-*");
   private static final String UNKNOWN = "–";
@@ -29,13 +29,7 @@ final class FailoverSpreadsheet {
           new OutcomeColumn(FailoverMsg.COLUMN_FAILED, Failover.Gap::failed),
           new OutcomeColumn(FailoverMsg.COLUMN_NOT_KNOWN, Failover.Gap::notKnown));
 
-  private final I18n i18n;
-
   private record OutcomeColumn(FailoverMsg heading, ToLongFunction<Failover.Gap> count) {}
-
-  FailoverSpreadsheet(I18n i18n) {
-    this.i18n = i18n;
-  }
 
   String format(FailoverTable table) {
     List<String> lines = new ArrayList<>();

@@ -22,44 +22,24 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.fxmisc.richtext.GenericStyledArea;
 
-/** Routes key presses according to the focus. */
-public final class WindowKeyHandler {
-  private final Display display;
-  private final BooleanSupplier isPaletteOpen;
-  private final BooleanSupplier isHelpOpen;
-  private final Predicate<Node> enter;
-  private final Consumer<ShellCommand> commandRunner;
-  private final Consumer<Command> fault;
-  private final Runnable onBack;
-  private final Predicate<KeyEvent> stageKeys;
-
-  /**
-   * Creates a router that listens to nothing yet.
-   *
-   * @param enter receives Enter before the focused control and returns whether it consumed the key
-   * @param commandRunner runs a window command
-   * @param fault receives a single-key action on the selected node
-   * @param onBack goes back a step
-   * @param stageKeys receives keys first and returns whether it consumed them
-   */
-  public WindowKeyHandler(
-      Display display,
-      BooleanSupplier isPaletteOpen,
-      BooleanSupplier isHelpOpen,
-      Predicate<Node> enter,
-      Consumer<ShellCommand> commandRunner,
-      Consumer<Command> fault,
-      Runnable onBack,
-      Predicate<KeyEvent> stageKeys) {
-    this.display = display;
-    this.isPaletteOpen = isPaletteOpen;
-    this.isHelpOpen = isHelpOpen;
-    this.enter = enter;
-    this.commandRunner = commandRunner;
-    this.fault = fault;
-    this.onBack = onBack;
-    this.stageKeys = stageKeys;
-  }
+/**
+ * Routes key presses according to the focus.
+ *
+ * @param enter receives Enter before the focused control and returns whether it consumed the key
+ * @param commandRunner runs a window command
+ * @param fault receives a single-key action on the selected node
+ * @param onBack goes back a step
+ * @param stageKeys receives keys first and returns whether it consumed them
+ */
+public record WindowKeyHandler(
+    Display display,
+    BooleanSupplier isPaletteOpen,
+    BooleanSupplier isHelpOpen,
+    Predicate<Node> enter,
+    Consumer<ShellCommand> commandRunner,
+    Consumer<Command> fault,
+    Runnable onBack,
+    Predicate<KeyEvent> stageKeys) {
 
   /** Listens to the window's root, or to what the console shows in a separate window. */
   public void listenTo(Node root) {

@@ -21,15 +21,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The columns of the instructor's two tables. */
-final class RosterColumns {
+record RosterColumns(I18n i18n) {
   private static final String WORDS = "class-words";
   private static final String FIGURE = "class-figure";
-
-  private final I18n i18n;
-
-  RosterColumns(I18n i18n) {
-    this.i18n = i18n;
-  }
 
   private Column name() {
     return column(ClassMsg.COLUMN_NAME, 150, "class-name", row -> Optional.of(row.name()));

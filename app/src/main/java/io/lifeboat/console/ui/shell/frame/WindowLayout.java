@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The window layout that is saved between runs. */
-public final class WindowLayout {
+public record WindowLayout(WorkspaceLayout workspace, Panels panels) {
   public static final String PAGES = "centre";
   public static final String SIDE = "side";
   public static final String DOCK = "dock";
@@ -14,14 +14,6 @@ public final class WindowLayout {
 
   /** Older versions had two tab groups in the place of the dock. This was the larger one. */
   private static final String OLD_DOCK = "bottom-right";
-
-  private final WorkspaceLayout workspace;
-  private final Panels panels;
-
-  public WindowLayout(WorkspaceLayout workspace, Panels panels) {
-    this.workspace = workspace;
-    this.panels = panels;
-  }
 
   /** The position of the divider above the dock, from 0 to 1. */
   public double dockDivider() {

@@ -21,16 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The palette entries that explain: the help, its terms and sections, and <em>Show me</em>. */
-public final class HelpEntries {
-  private final I18n i18n;
-  private final HelpView help;
-  private final ShowMeOffer showMe;
-
-  public HelpEntries(I18n i18n, HelpView help, ShowMeOffer showMe) {
-    this.i18n = i18n;
-    this.help = help;
-    this.showMe = showMe;
-  }
+public record HelpEntries(I18n i18n, HelpView help, ShowMeOffer showMe) {
 
   /** These entries, followed by those of the pages with the words of their subjects. */
   public List<PaletteEntry> withPages(List<PaletteEntry> pages) {

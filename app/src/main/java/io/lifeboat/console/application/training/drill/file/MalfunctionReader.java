@@ -13,7 +13,7 @@ import io.lifeboat.console.application.training.drill.file.Drill.Limits;
 import java.util.List;
 
 /** Reads the malfunctions of a drill. */
-final class MalfunctionReader {
+record MalfunctionReader(InitialCluster initialCluster, Limits limits) {
   private static final int MAX = DrillParser.MAX_MALFUNCTIONS;
 
   private static final Property<Shape.Words<MalfunctionKind>> KIND =
@@ -26,30 +26,13 @@ final class MalfunctionReader {
 
   private static final Property<Shape.Whole> COUNT = Property.whole("draw", 1, MAX, 1);
   private static final Property<Shape.ListOf> OF =
-      Property.list(
-          "of",
-          MALFUNCTION,
-          1,
-          MAX,
-          FileError.LIST_FROM_TO.of(1, MAX, FileError.MALFUNCTIONS.of()));
+      Property.list("of", MALFUNCTION, 1, MAX, FileError.MALFUNCTIONS);
   private static final Property<Shape.Whole> NONE = Property.whole("nonePercent", 0, 100, 0);
   private static final Shape.Obj DRAW = Shape.Obj.of(FileError.A_DRAW.of(), COUNT, OF, NONE);
 
   static final Property<Shape.ListOf> MALFUNCTIONS =
       Property.list(
-          "malfunctions",
-          Shape.AnyOf.of(MALFUNCTION, DRAW),
-          1,
-          MAX,
-          FileError.LIST_FROM_TO.of(1, MAX, FileError.MALFUNCTIONS.of()));
-
-  private final InitialCluster initialCluster;
-  private final Limits limits;
-
-  MalfunctionReader(InitialCluster initialCluster, Limits limits) {
-    this.initialCluster = initialCluster;
-    this.limits = limits;
-  }
+          "malfunctions", Shape.AnyOf.of(MALFUNCTION, DRAW), 1, MAX, FileError.MALFUNCTIONS);
 
   List<MalfunctionPool> read(ObjectReader drill) {
     return drill.list(MALFUNCTIONS).stream().map(each -> readPool(each, drill.mistakes())).toList();

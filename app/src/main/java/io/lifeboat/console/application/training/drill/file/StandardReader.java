@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Reads the standard of a task, which says when the task is met. */
-final class StandardReader {
+record StandardReader(List<MalfunctionPool> malfunctions, Limits limits) {
   private static final int MAX_VALUE_CHARS = 256;
   private static final int MAX_NODES = ClusterConfig.MAX_SIZE;
   private static final String DO = "do";
@@ -81,14 +81,6 @@ final class StandardReader {
       Property.constant("switchedBy", Control.class).optional();
 
   static final Shape.Tagged SHAPE = shape();
-
-  private final List<MalfunctionPool> malfunctions;
-  private final Limits limits;
-
-  StandardReader(List<MalfunctionPool> malfunctions, Limits limits) {
-    this.malfunctions = malfunctions;
-    this.limits = limits;
-  }
 
   private static Property<Shape.WordList<String>> nodes(String name) {
     return Property.words(

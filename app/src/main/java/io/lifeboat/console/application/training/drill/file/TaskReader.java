@@ -39,12 +39,7 @@ final class TaskReader {
       Property.whole("cost", 0, DrillParser.MAX_POINTS, DrillParser.USUAL_HINT_COST);
   private static final Shape.Obj HINT = BilingualText.shape(FileError.A_HINT.of(), MAX_CHARS, COST);
   private static final Property<Shape.ListOf> HINTS =
-      Property.list(
-          "hints",
-          HINT,
-          0,
-          DrillParser.MAX_HINTS,
-          FileError.LIST_AT_MOST.of(DrillParser.MAX_HINTS, FileError.HINTS.of()));
+      Property.list("hints", HINT, 0, DrillParser.MAX_HINTS, FileError.HINTS);
 
   private static final Property<Shape.Name> ID = Property.of("id", new Shape.Name());
   private static final Property<Shape.Tagged> STANDARD =
@@ -57,12 +52,7 @@ final class TaskReader {
       Shape.Obj.of(FileError.A_TASK.of(), ID, CUE, STANDARD, POINTS, MET, NOT_MET, HINTS);
 
   static final Property<Shape.ListOf> TASKS =
-      Property.list(
-          "tasks",
-          TASK,
-          1,
-          MAX_TASKS,
-          FileError.LIST_FROM_TO.of(1, MAX_TASKS, FileError.TASKS.of()));
+      Property.list("tasks", TASK, 1, MAX_TASKS, FileError.TASKS);
 
   private final StandardReader standards;
   private final Limits limits;

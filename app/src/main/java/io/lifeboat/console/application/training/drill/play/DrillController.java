@@ -477,31 +477,19 @@ public final class DrillController {
   }
 
   public void takeHint(String task) {
-    PlayableDrill open = activeDrill();
-    if (open != null) {
-      open.takeHint(task);
-    }
+    Optional.ofNullable(activeDrill()).ifPresent(open -> open.takeHint(task));
   }
 
   public void diagnose(MalfunctionKind kind, List<NodeId> nodes) {
-    PlayableDrill open = activeDrill();
-    if (open != null) {
-      open.diagnose(kind, nodes);
-    }
+    Optional.ofNullable(activeDrill()).ifPresent(open -> open.diagnose(kind, nodes));
   }
 
   public void postpone(MalfunctionKind kind, List<NodeId> nodes) {
-    PlayableDrill open = activeDrill();
-    if (open != null) {
-      open.postpone(kind, nodes);
-    }
+    Optional.ofNullable(activeDrill()).ifPresent(open -> open.postpone(kind, nodes));
   }
 
   public void giveUp() {
-    PlayableDrill open = activeDrill();
-    if (open != null) {
-      open.giveUp();
-    }
+    Optional.ofNullable(activeDrill()).ifPresent(PlayableDrill::giveUp);
   }
 
   private @Nullable PlayableDrill activeDrill() {

@@ -87,7 +87,9 @@ public enum Complaint {
     return bad > 0 && 100 * bad >= NOTICED_PERCENT * all;
   }
 
-  /** What a customer wrote, or for {@link #NONE} that no customer wrote. The seed chooses the words. */
+  /**
+   * What a customer wrote, or for {@link #NONE} that no customer wrote. The seed chooses the words.
+   */
   public Text describe(long seed) {
     Text words = WORDS.text(this, new SplittableRandom(seed).nextInt(WORDINGS));
     return this == NONE ? words : Text.of(OnCallMsg.CUSTOMER, words);
