@@ -15,8 +15,10 @@ import io.lifeboat.console.application.training.demo.SampleDemo;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.image.WritableImage;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,12 +128,22 @@ class ClientsTabTest extends GuiTest {
 
     onFx(
         () -> {
-          ((Region) find("clients")).setMaxHeight(70);
+          ((Region) find("clients")).setMaxHeight(66);
           return null;
         });
 
     await("a scroll bar", this::hasScrollBar);
     assertNothingIsCut("clients-low");
+    assertThat(onFx(this::chartColours)).as("the chart is still drawn").isGreaterThan(2);
+  }
+
+  private long chartColours() {
+    WritableImage image = find("clients-chart").snapshot(null, null);
+    int x = (int) (0.9 * image.getWidth());
+    return IntStream.range(0, (int) image.getHeight())
+        .map(y -> image.getPixelReader().getArgb(x, y))
+        .distinct()
+        .count();
   }
 
   private boolean hasScrollBar() {

@@ -95,7 +95,7 @@ final class LastMinuteChart extends ChartCanvas {
             font);
     plot = next;
     setAccessibleText(describeAll(minute, next));
-    int wordRows = height >= 5.6 * row ? 2 : 1;
+    int wordRows = height >= 5.6 * row ? 2 : height >= 4.2 * row ? 1 : 0;
     double top = wordRows * row + 1;
     double bottom = height - row - ServicePlot.FOOT;
     double between = top + Math.min(Math.rint(1.5 * row), Math.rint((bottom - top - GAP) / 2));
