@@ -94,6 +94,13 @@ class ShowMeTest extends GuiTest {
   }
 
   @Test
+  void searchSaysWhyDrillCannotStart() throws Exception {
+    openByPalette("Start drill: Upgrade to the next version");
+
+    await("the reason", () -> isThere("drill-note") && textOf("drill-note").contains("etcd"));
+  }
+
+  @Test
   void isNotOfferedInDrill() throws Exception {
     openByPalette("Start drill: Respond to your first alarm");
     await(

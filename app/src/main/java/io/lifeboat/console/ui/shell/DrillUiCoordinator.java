@@ -7,6 +7,7 @@ import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.training.drill.file.Difficulty;
+import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.play.DrillClock;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
@@ -209,7 +210,7 @@ final class DrillUiCoordinator {
                 drills.isRunning() ? i18n.text(DrillMsg.START_RUNNING) : "",
                 "",
                 !drills.isRunning(),
-                () -> drills.start(offer.drill())));
+                () -> start(offer.drill())));
       }
     }
     if (role instanceof WindowRole.Trainee && frame != null) {
@@ -231,6 +232,12 @@ final class DrillUiCoordinator {
               drills::startExercise));
     }
     return all;
+  }
+
+  /** The catalogue says why a drill cannot start. */
+  private void start(Drill drill) {
+    open(DrillPane.Page.CATALOGUE);
+    drills.start(drill);
   }
 
   private PaletteEntry pauseEntry(DrillClock clock) {
