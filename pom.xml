@@ -24,11 +24,11 @@
 
   <properties>
     <!-- The one place of the version. -->
-    <revision>1.2.0</revision>
+    <revision>1.3.0</revision>
 
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
 
     <!--
       The one place of the JVM flags: tests, exec:exec, the launcher script (through files that app/pom.xml writes for it)

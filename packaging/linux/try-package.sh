@@ -2,7 +2,7 @@
 # Installs a package of Lifeboat on this machine, tries it, removes it, and compares the files before and after.
 # Needs root, and a machine without an installed Lifeboat:
 #
-#   sudo sh packaging/linux/try-package.sh packaging/target/dist/lifeboat_1.2.0_amd64.deb
+#   sudo sh packaging/linux/try-package.sh packaging/target/dist/lifeboat_1.3.0_amd64.deb
 set -eu
 
 package=$1
