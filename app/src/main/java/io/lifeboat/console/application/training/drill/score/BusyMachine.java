@@ -56,7 +56,8 @@ public record BusyMachine(long firstMicros, long lastMicros, long totalMs) {
     if (!(task.task().standard() instanceof Standard.Mitigate)
         || !task.isCompleted()
         || met == null
-        || progress.response().actions().stream().anyMatch(TraineeAction::isChange)) {
+        || progress.response().actions().stream()
+            .anyMatch(each -> each.isChange() && each.atMicros() <= met)) {
       return false;
     }
     List<Failover> failovers =
