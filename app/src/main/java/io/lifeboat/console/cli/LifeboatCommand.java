@@ -41,28 +41,16 @@ import picocli.CommandLine;
  * The command line. Without a subcommand it opens the console. A user error produces one line and
  * exit code 2.
  */
-public final class LifeboatCommand {
+public record LifeboatCommand(
+    ToIntFunction<ConsoleOptions> opener,
+    Function<ClusterConfig, ? extends AuditedCluster> clusters,
+    RunLimits limits,
+    Terminal terminal) {
   private static final Logger log = LoggerFactory.getLogger(LifeboatCommand.class);
 
   /** The last one reports a lack of memory as a verdict. The others must start quickly. */
   private static final Set<String> UNWATCHED =
       Set.of("status", "put", "get", "do", "env", "member", "task", "check-history");
-
-  private final ToIntFunction<ConsoleOptions> opener;
-  private final Function<ClusterConfig, ? extends AuditedCluster> clusters;
-  private final RunLimits limits;
-  private final Terminal terminal;
-
-  public LifeboatCommand(
-      ToIntFunction<ConsoleOptions> opener,
-      Function<ClusterConfig, ? extends AuditedCluster> clusters,
-      RunLimits limits,
-      Terminal terminal) {
-    this.opener = opener;
-    this.clusters = clusters;
-    this.limits = limits;
-    this.terminal = terminal;
-  }
 
   /**
    * Runs the command that the arguments name.

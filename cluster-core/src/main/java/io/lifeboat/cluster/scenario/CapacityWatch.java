@@ -13,14 +13,15 @@ final class CapacityWatch {
   private static final long PERIOD_MS = 500;
   private static final double SATURATED = 0.95;
 
-  /** A cluster that has committed an entry within this time still works. */
+  /** A cluster that has advanced within this time still works. */
   private static final long PROGRESS_MS = 2_000;
 
   private final DoubleSupplier cpuLoad;
   private final DoubleSummaryStatistics samples = new DoubleSummaryStatistics();
   private long sampledMs;
-  private long commitIndex;
-  private long committedMs = -PROGRESS_MS;
+  private long lastIndex;
+  private long advancedMs = -PROGRESS_MS;
+  private boolean wasDiskSlow;
 
   /**
    * @param cpuLoad the share of all processors that was used lately; negative if it is not known
@@ -35,20 +36,19 @@ final class CapacityWatch {
   }
 
   /**
-   * @param committed the leader's commit index, or 0 without a leader
+   * @param index the index that the recovery waits for to advance; 0 if there is none
    */
-  void observe(long nowMs, long committed) {
+  void observe(long nowMs, long index, boolean isDiskSlow) {
+    wasDiskSlow |= isDiskSlow;
     if (nowMs - sampledMs >= PERIOD_MS) {
       sampledMs = nowMs;
       samples.accept(cpuLoad.getAsDouble());
     }
-    if (committed > commitIndex) {
-      committedMs = commitIndex == 0 ? committedMs : nowMs;
-      commitIndex = committed;
-    }
+    advancedMs = lastIndex > 0 && index > lastIndex ? nowMs : advancedMs;
+    lastIndex = index;
   }
 
   boolean isTooSlow(long nowMs) {
-    return nowMs - committedMs < PROGRESS_MS && samples.getAverage() >= SATURATED;
+    return nowMs - advancedMs < PROGRESS_MS && (wasDiskSlow || samples.getAverage() >= SATURATED);
   }
 }

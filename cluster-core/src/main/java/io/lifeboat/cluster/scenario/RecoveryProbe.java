@@ -68,7 +68,8 @@ final class RecoveryProbe implements AutoCloseable {
     NodeId leader = state.queryRecovery(RecoveryState::leader).orElse(null);
     processResponse(leader);
     long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-    capacity.observe(waitedMs, commitIndexOf(leader));
+    long awaited = writtenIndex < 0 ? commitIndexOf(leader) : lowestAppliedIndex();
+    capacity.observe(waitedMs, awaited, state.queryRecovery(RecoveryState::hasSlowDisk));
     List<String> behind =
         state.queryRecovery(picture -> picture.describeLaggingMembers(writtenIndex, wording));
     if (leader != null && writtenIndex >= 0 && behind.isEmpty()) {
@@ -118,6 +119,10 @@ final class RecoveryProbe implements AutoCloseable {
     }
   }
 
+  private long lowestAppliedIndex() {
+    return state.queryRecovery(RecoveryState::lowestAppliedIndex);
+  }
+
   private long commitIndexOf(@Nullable NodeId leader) {
     return leader == null ? 0 : state.queryRecovery(picture -> picture.commitIndex(leader));
   }
@@ -148,8 +153,9 @@ final class RecoveryProbe implements AutoCloseable {
     String explanation = state.queryRecovery(picture -> picture.explanation(stage)).orElse(null);
     String evidence =
         "After " + waitedMs + " ms, " + seen + (explanation == null ? "" : " " + explanation);
-    // A member that stays behind a working leader is stuck, however busy the machine is.
-    boolean saturated = stage == RecoveryResult.Stage.NO_WRITE && capacity.isTooSlow(waitedMs);
+    // A member that lacks something other than entries is stuck, however busy the machine is.
+    boolean isBacklog = leader != null && (writtenIndex < 0 || lowestAppliedIndex() < writtenIndex);
+    boolean saturated = isBacklog && capacity.isTooSlow(waitedMs);
     return new RecoveryResult(
         stage, evidence, explanation != null, waitedMs, delays.totalMs(), saturated);
   }

@@ -12,7 +12,7 @@ import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
  *     that is down. The cluster promises nothing then
  * @param waitedMs how long it took, or how long the runner waited
  * @param threadsLateMs the total delay of threads on this machine in that time
- * @param saturated whether the cluster kept committing, but lacked the processors for its load
+ * @param saturated whether the cluster kept working, but the machine was too slow for its load
  */
 public record RecoveryResult(
     Stage reached,
@@ -54,8 +54,8 @@ public record RecoveryResult(
     return isOverloaded()
         ? evidence + " " + SchedulingDelayMeter.describeOverload(threadsLateMs)
         : evidence
-            + " But this machine was too busy: the cluster kept committing, and all processors were"
-            + " in use.";
+            + " But this machine was too busy: the cluster kept working, while all processors were"
+            + " in use or the disk was slow.";
   }
 
   private boolean isOverloaded() {

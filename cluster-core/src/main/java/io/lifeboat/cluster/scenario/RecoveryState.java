@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -55,6 +54,7 @@ final class RecoveryState {
   private final Map<String, Fact.FaultChanged> faults = new LinkedHashMap<>();
   private final Set<NodeId> repairs = new TreeSet<>();
   private final Set<NodeId> damaged = new TreeSet<>();
+  private final Set<NodeId> slowDisks = new HashSet<>();
   private final Set<DegradeSwitch> forced = EnumSet.noneOf(DegradeSwitch.class);
   private final Map<NodeId, CommandId> repairCommands = new HashMap<>();
 
@@ -76,8 +76,14 @@ final class RecoveryState {
       case Fact.ConfigurationChanged changed -> configurations.put(changed.node(), changed);
       case Fact.NodeStarting starting -> {
         levels.remove(starting.node());
+        slowDisks.remove(starting.node());
         refusedStarts.remove(starting.node());
       }
+      case Fact.DiskLatency disk
+          when disk.slow()
+              && faults.values().stream().noneMatch(each -> each.fault() == FaultKind.SLOW_DISK) ->
+          slowDisks.add(disk.node());
+      case Fact.DiskLatency disk -> slowDisks.remove(disk.node());
       case Fact.HistoryRestarted _ -> configurations.clear();
       case Fact.NodeStartRefused refused ->
           refusedStarts.put(refused.node(), refused.explanation());
@@ -150,6 +156,18 @@ final class RecoveryState {
   long commitIndex(NodeId node) {
     Fact.NodeLevels known = levels.get(node);
     return known == null ? 0 : known.commitIndex();
+  }
+
+  long lowestAppliedIndex() {
+    return liveNodes().stream()
+        .mapToLong(node -> levels.containsKey(node) ? levels.get(node).appliedIndex() : 0)
+        .min()
+        .orElse(0);
+  }
+
+  /** Whether a node reports slow writes that no fault causes. */
+  boolean hasSlowDisk() {
+    return !slowDisks.isEmpty();
   }
 
   /** Describes each member that lacks this index, the leader's configuration or its vote. */
@@ -294,7 +312,7 @@ final class RecoveryState {
         faults.values().stream()
             .map(Fact.FaultChanged::fault)
             .filter(kind -> !TOLERATED.contains(kind))
-            .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+            .map(FaultKind::word)
             .distinct()
             .collect(Collectors.joining(", "));
     if (!active.isEmpty()) {

@@ -10,17 +10,19 @@ class CapacityWatchTest {
 
   @ParameterizedTest
   @CsvSource({
-    "1.0, 10000, NOT_KNOWN",
-    "0.8, 10000, BROKEN",
-    "-1, 10000, BROKEN",
-    "1.0, 7000, BROKEN",
-    "1.0, 0, BROKEN"
+    "1.0, false, 10000, NOT_KNOWN",
+    "0.8, false, 10000, BROKEN",
+    "-1, false, 10000, BROKEN",
+    "1.0, false, 7000, BROKEN",
+    "1.0, false, 0, BROKEN",
+    "0.8, true, 10000, NOT_KNOWN",
+    "0.8, true, 7000, BROKEN"
   })
   void onlyClusterThatStillCommitsOnSaturatedMachineGetsNoVerdict(
-      double cpuLoad, long commitsUntilMs, Verdict verdict) {
+      double cpuLoad, boolean isDiskSlow, long commitsUntilMs, Verdict verdict) {
     CapacityWatch watch = new CapacityWatch(() -> cpuLoad);
     for (long ms = 0; ms <= 10_000; ms += 100) {
-      watch.observe(ms, 50 + Math.min(ms, commitsUntilMs));
+      watch.observe(ms, 50 + Math.min(ms, commitsUntilMs), isDiskSlow && ms < 5_000);
     }
 
     RecoveryResult result =

@@ -25,7 +25,7 @@ import tools.jackson.core.JacksonException;
  * because journals are mostly unused space. A checkpoint gets its name when it is complete, and is
  * verified by its hashes when it is read.
  */
-public final class CheckpointStore {
+public record CheckpointStore(Path folder) {
   /** The maximum number of checkpoints. */
   public static final int MAX_CHECKPOINTS = 50;
 
@@ -42,12 +42,6 @@ public final class CheckpointStore {
   /** The lock belongs to the instance, histories to runs, and private keys are never copied. */
   private static final List<String> LEFT_OUT =
       List.of(ReplacedFiles.FOLDER, "lifeboat.lock", "history", "identities", "audit");
-
-  private final Path folder;
-
-  public CheckpointStore(Path folder) {
-    this.folder = folder;
-  }
 
   /** Thrown when there is no space for another checkpoint. */
   public static final class FullException extends IOException {

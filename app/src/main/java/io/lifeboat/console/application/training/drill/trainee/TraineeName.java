@@ -15,17 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The name that the user entered for drills. An empty file means that they chose to give none. */
-public final class TraineeName {
+public record TraineeName(Path file) {
   private static final Logger log = LoggerFactory.getLogger(TraineeName.class);
   private static final int MAX_CHARS = 60;
 
   private static final int MAX_BYTES = 1024;
-
-  private final Path file;
-
-  public TraineeName(Path file) {
-    this.file = file;
-  }
 
   /** The name in a user's data folder. */
   public static TraineeName in(Path data) {
