@@ -375,9 +375,10 @@ public final class ClusterContext {
    */
   public CompletableFuture<Void> waitWhileCatchingUp(
       NodeHandle handle, BooleanSupplier condition, long stallMs) {
-    CompletableFuture<Void> over = new CompletableFuture<>();
-    pollCatchUp(handle, condition, stallMs, over);
-    return over;
+    StallDetector detector = new StallDetector(stallMs / POLL_MS);
+    return waitUntil(
+        () -> condition.getAsBoolean() || detector.isStalled(catchUpProgress(handle)),
+        Long.MAX_VALUE);
   }
 
   /** Fails with a timeout if the work is open when {@link #waitWhileCatchingUp} gives up. */
@@ -388,22 +389,6 @@ public final class ClusterContext {
         waitWhileCatchingUp(handle, awaited::isDone, stallMs)
             .thenRun(() -> awaited.completeExceptionally(new TimeoutException()));
     return awaited;
-  }
-
-  private void pollCatchUp(
-      NodeHandle handle, BooleanSupplier condition, long stallMs, CompletableFuture<Void> over) {
-    long before = catchUpProgress(handle);
-    BooleanSupplier hasProgressed = () -> catchUpProgress(handle) != before;
-    var _ =
-        waitUntil(() -> condition.getAsBoolean() || hasProgressed.getAsBoolean(), stallMs)
-            .thenRun(
-                () -> {
-                  if (!condition.getAsBoolean() && hasProgressed.getAsBoolean()) {
-                    schedule(POLL_MS, () -> pollCatchUp(handle, condition, stallMs, over));
-                  } else {
-                    over.complete(null);
-                  }
-                });
   }
 
   private static long catchUpProgress(NodeHandle handle) {
