@@ -111,7 +111,8 @@ public final class DegradeSwitches {
           boolean isHeld =
               table.decision(request).equals(new Decision(Treatment.QUEUED, TreatmentCause.SWITCH));
           // A write that is refused as read-only leaves nothing to shed.
-          boolean isRefused = table.treatment(request) == Treatment.READ_ONLY;
+          boolean isRefused =
+              request.kind().isWrite() && table.treatment(request) == Treatment.READ_ONLY;
           boolean is =
               isEffectOf(each, table.treatment(request))
                   || (each == DegradeSwitch.READ_ONLY && isHeld)

@@ -64,6 +64,15 @@ class DegradeSwitchesTest {
   }
 
   @Test
+  void readsAreNotShownAsShedWhenEverythingIsReadOnly() {
+    DecisionTable table =
+        Tables.level(ServiceLevel.NORMAL)
+            .withTreatments(TreatmentCause.POLICY, (request, treatment) -> Treatment.READ_ONLY);
+
+    assertThat(DegradeSwitches.activeSwitches(table)).containsExactly(DegradeSwitch.READ_ONLY);
+  }
+
+  @Test
   void switchForcedOnHealthyServiceShowsAsOn() {
     for (DegradeSwitch degradeSwitch : DegradeSwitch.values()) {
       if (degradeSwitch != DegradeSwitch.QUEUE_WRITES) { // nothing waits while nothing is refused
