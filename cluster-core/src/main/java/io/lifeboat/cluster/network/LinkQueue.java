@@ -88,8 +88,12 @@ final class LinkQueue {
     return true;
   }
 
+  private boolean hasRoomFor(DelayedMessage delayed) {
+    return waiting.size() < MESSAGES && bytesWaiting + delayed.bytes <= BYTES;
+  }
+
   private boolean enqueue(DelayedMessage delayed, List<LinkFaultRule> rules) {
-    if (waiting.size() >= MESSAGES || bytesWaiting + delayed.bytes > BYTES) {
+    if (!hasRoomFor(delayed)) {
       for (LinkFaultRule rule : rules) {
         if (rule.appliesTo(delayed.kind) && rule.isDelaying()) {
           rule.countLost();
@@ -120,7 +124,7 @@ final class LinkQueue {
       rule.countDuplicated();
     }
     long added = delayNanos(effect);
-    if (effect.bytesPerSecond() > 0) {
+    if (effect.bytesPerSecond() > 0 && hasRoomFor(delayed)) {
       added += throttleNanos(delayed, rule.fault(), effect.bytesPerSecond());
     }
     if (rollChance(effect.reorderPercent())) {

@@ -250,6 +250,23 @@ class LinkQueueTest {
   }
 
   @Test
+  void messageLostAtFullQueueTakesNoBandwidth() {
+    LinkFaultRule narrow = rule("f1", LinkEffect.NONE.withBandwidth(1_000)); // 100 bytes: 100 ms
+    LinkFaultRule holding = new LinkFaultRule("f2", LINK, Set.of(), LinkEffect.NONE, true);
+    for (int i = 0; i < LinkQueue.MESSAGES; i++) {
+      send(holding);
+    }
+    for (int i = 0; i < 1_000; i++) {
+      assertThat(send(narrow)).isFalse();
+    }
+    assertThat(lane.drop(1)).isPresent();
+
+    assertThat(send(narrow)).isTrue();
+
+    await().atMost(SOON).until(() -> arrived.contains(sent));
+  }
+
+  @Test
   void manuallyHeldMessageIsOvertakenAndArrivesOnRelease() {
     LinkFaultRule slow = rule("f1", LinkEffect.NONE.withDelay(200, 0, DelayShape.UNIFORM));
     send(slow);
