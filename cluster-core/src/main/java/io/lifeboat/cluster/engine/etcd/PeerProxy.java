@@ -59,6 +59,9 @@ final class PeerProxy implements AutoCloseable {
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final Map<Link, Socket> latestStreams = new ConcurrentHashMap<>();
 
+  /** The term and index of each link's last append, until that link delivers any message. */
+  private final Map<Link, List<Long>> lastAppends = new ConcurrentHashMap<>();
+
   private interface Exchange {
     void run() throws IOException, InterruptedException;
   }
@@ -299,6 +302,14 @@ final class PeerProxy implements AutoCloseable {
 
   private void relay(NodeId from, NodeId to, RaftMessage message, Runnable deliver) {
     monitor.onSent(from, to, message);
+    Link link = new Link(from, to);
+    List<Long> position = List.of(message.term(), message.index());
+    // A probing leader repeats its append for each answered heartbeat, which would jam a thin link.
+    if (message.type() == RaftMessage.APPEND
+        && message.entries() > 0
+        && position.equals(lastAppends.put(link, position))) {
+      return;
+    }
     // A forwarded write would be applied twice. TCP never duplicates it, so no fault may.
     boolean isNeverDuplicated = message.isResponse() || message.kind() == MessageKind.CLIENT;
     MessageClassifier.Classification what =
@@ -307,6 +318,7 @@ final class PeerProxy implements AutoCloseable {
     network.relay(
         new MessageEnvelope(from, to, what, isNeverDuplicated, message.bytes().length),
         () -> {
+          lastAppends.remove(link);
           monitor.onDelivered(from, to, message);
           deliver.run();
         });

@@ -3,9 +3,12 @@ package io.lifeboat.cluster.engine.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
+import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
+import io.lifeboat.cluster.network.LinkFaultRule;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,6 +16,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,6 +108,36 @@ class PeerProxyTest {
     assertPostFails();
   }
 
+  @Test
+  void appendIsRepeatedOnlyAfterItsLinkHasDeliveredSomething() throws IOException {
+    delayLinkToN2();
+    postAppend(7);
+    postAppend(7);
+    assertThat(network.inFlight().oldest()).hasSize(1);
+
+    postAppend(8);
+    assertThat(network.inFlight().oldest()).hasSize(2);
+
+    assertThat(network.release(network.inFlight().oldest().getFirst().id())).isPresent();
+    postAppend(8);
+    assertThat(network.inFlight().oldest()).hasSize(2);
+  }
+
+  private void delayLinkToN2() {
+    LinkEffect delay = LinkEffect.NONE.withDelay(READ_MS, 0, DelayShape.UNIFORM);
+    LinkFaultRule rule = new LinkFaultRule("f1", Set.of(new Link(N1, N2)), Set.of(), delay, false);
+    network.updateMatrix(matrix -> matrix.with(rule));
+  }
+
+  private void postAppend(int index) throws IOException {
+    // The protobuf fields type, from, term, index and one empty entry.
+    byte[] append = {0x08, RaftMessage.APPEND, 0x18, 1, 0x20, 2, 0x30, (byte) index, 0x3a, 0};
+    try (Socket post = callN2("POST /raft HTTP/1.1", "Content-Length: " + append.length)) {
+      post.getOutputStream().write(append);
+      assertThat(Http.Head.read(post.getInputStream()).subject()).isEqualTo("204");
+    }
+  }
+
   private void assertPostFails() throws IOException {
     try (Socket post = callN2("POST /raft HTTP/1.1")) {
       assertThat(post.getInputStream().readAllBytes()).isEmpty();
@@ -121,11 +155,12 @@ class PeerProxyTest {
   }
 
   /** Sends a request of n1 to the proxy of n2. */
-  private Socket callN2(String requestLine) throws IOException {
+  private Socket callN2(String requestLine, String... headers) throws IOException {
     Socket socket = Http.connect(URI.create(ports.peerUrl(N2)).getPort());
     socket.setSoTimeout(READ_MS);
-    Http.Head head = new Http.Head(requestLine, List.of("X-PeerURLs: " + ports.peerUrl(N1)));
-    socket.getOutputStream().write(head.toClosingBytes());
+    List<String> all = new ArrayList<>(List.of(headers));
+    all.add("X-PeerURLs: " + ports.peerUrl(N1));
+    socket.getOutputStream().write(new Http.Head(requestLine, all).toClosingBytes());
     return socket;
   }
 }
