@@ -199,7 +199,7 @@ class StatusBandTest extends GuiTest {
     String narrow =
         onFx(
             () -> {
-              ((Region) find("headline")).setMaxWidth(200);
+              headlineBar().setMaxWidth(200);
               assertThat(Clipping.in(stage().getScene())).isEmpty();
               return largeSentence();
             });
@@ -219,16 +219,16 @@ class StatusBandTest extends GuiTest {
     click("show-alarms");
     click("acknowledge-all");
     await("the report", () -> isThere("headline") && textOf("headline").contains("Healed: "));
-    Region label = (Region) find("headline");
+    Region bar = headlineBar();
 
-    for (double width = label.getWidth();
+    for (double width = bar.getWidth();
         onFx(() -> textOf("headline")).contains("Healed: ");
         width -= 30) {
       assertThat(width).isPositive();
       double narrower = width;
       onFx(
           () -> {
-            label.setMaxWidth(narrower);
+            bar.setMaxWidth(narrower);
             return null;
           });
       awaitFrames();
@@ -304,6 +304,10 @@ class StatusBandTest extends GuiTest {
             textOf("status-state").equals("Up")
                 && textOf("status-writes").endsWith("0 lost")
                 && !isThere("alarm-banner"));
+  }
+
+  private Region headlineBar() {
+    return (Region) find("headline").getParent();
   }
 
   private String largeSentence() {
