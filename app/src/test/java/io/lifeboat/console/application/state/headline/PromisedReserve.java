@@ -28,7 +28,9 @@ public final class PromisedReserve {
     return Stream.concat(state.alarms().active().stream(), state.alarms().shelved().stream())
             .anyMatch(alarm -> alarm.clearedMicros() == null && LAGS.contains(alarm.key().kind()))
         || state.faults().stream().anyMatch(fault -> SLOWS.contains(fault.kind()))
-        || topology.running().stream().anyMatch(node -> !topology.isLinked(NodeId.CLIENT, node))
+        || topology.running().stream()
+            .filter(topology::canReachQuorum)
+            .anyMatch(node -> !topology.isLinked(NodeId.CLIENT, node))
         || state.links().known().values().stream()
             .anyMatch(
                 link -> !link.disturbances().isEmpty() && !topology.cut().contains(link.link()));

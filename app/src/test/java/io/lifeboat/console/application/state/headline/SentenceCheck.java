@@ -46,8 +46,8 @@ public final class SentenceCheck {
   private ConsoleReducer reducer = ConsoleReducer.initial();
   private @Nullable Promise promise;
 
-  /** The margin that the preview of a command has promised. */
-  private record Promise(CommandId id, Command command, int margin) {}
+  /** A command whose preview was shown in this state. */
+  private record Promise(CommandId id, Command command, ConsoleState shownIn) {}
 
   /** The false claims about a recording, each once, with its first moment. */
   public static List<String> untrueIn(Path recording) throws IOException {
@@ -179,13 +179,13 @@ public final class SentenceCheck {
                       && isForecast(f.command())
                       && before.service().leader() != null
                       && !truth.isChangingMembers()
-                  ? new Promise(
-                      f.id(), f.command(), QuorumForecast.of(f.command(), before).margin())
+                  ? new Promise(f.id(), f.command(), before)
                   : null;
       case Fact.CommandCompleted f when open != null -> {
         promise = null;
         if (f.id().equals(open.id()) && f.outcome() instanceof Outcome.Ok) {
-          promised(open.command(), open.margin());
+          int margin = QuorumForecast.of(open.command(), open.shownIn()).margin();
+          promised(open.command(), margin, open.shownIn());
         }
       }
       default -> {
@@ -206,9 +206,13 @@ public final class SentenceCheck {
         || command instanceof NemesisCommand.MajoritiesRing;
   }
 
-  void promised(Command command, int margin) {
+  /** The preview knows what is slow before the command, and which links the command cuts. */
+  void promised(Command command, int margin, ConsoleState shownIn) {
     int now = Objects.requireNonNullElse(truth.margin(), reducer.state().service().margin());
-    require(margin == now, "The preview of " + command + " has the margin " + margin + ".");
+    require(
+        Stream.of(shownIn, reducer.state())
+            .anyMatch(state -> PromisedReserve.isTrue(margin, now, state)),
+        "The preview of " + command + " has the margin " + margin + ".");
   }
 
   void words(Text text) {

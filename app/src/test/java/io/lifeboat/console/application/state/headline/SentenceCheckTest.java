@@ -86,9 +86,10 @@ class SentenceCheckTest {
     assertThat(check.untrue()).hasSize(3);
   }
 
-  @Test
-  void detectsFalsePreview() {
-    check.promised(new KillNode(N2, 0), 2);
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void detectsFalsePreview(int margin) {
+    check.promised(new KillNode(N2, 0), margin, facts.state());
 
     assertThat(check.untrue()).hasSize(1);
   }
