@@ -18,6 +18,7 @@ import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.text.DegradationMsg;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -97,24 +98,26 @@ class TrafficWindowTest extends GuiTest {
 
   /**
    * A pause of this JVM lowers the offered load. The page does not compare figures of different
-   * loads, so a flip that follows a pause is repeated.
+   * loads, so a flip that follows a pause is repeated. So is one whose earlier figures are not as
+   * expected, because the policy also sheds normal requests for a moment after a pause.
    */
-  private void flipAtFullLoad(Runnable flip, Runnable undo) {
+  private void flipAtFullLoad(Runnable flip, Runnable undo, Predicate<TrafficSummary> expected) {
     flip.run();
-    for (int repeats = 0; repeats < 5 && !wasLoadFullBeforeFlip(); repeats++) {
+    for (int repeats = 0; repeats < 5 && !wasLoadFullBeforeFlip(expected); repeats++) {
       undo.run();
       flip.run();
     }
-    assertThat(wasLoadFullBeforeFlip()).as("the full load before the flip").isTrue();
+    assertThat(wasLoadFullBeforeFlip(expected)).as("the full load before the flip").isTrue();
   }
 
-  private boolean wasLoadFullBeforeFlip() {
+  private boolean wasLoadFullBeforeFlip(Predicate<TrafficSummary> expected) {
     return state()
         .degradation()
         .gateway()
         .lastOperatorFlip()
         .map(DegradationState.Flip::before)
         .filter(before -> Math.abs(before.total().offered() / OVERLOAD_PER_SECOND - 1) < 0.2)
+        .filter(expected)
         .isPresent();
   }
 
@@ -146,7 +149,12 @@ class TrafficWindowTest extends GuiTest {
             refusedScans() > 0
                 && isThere("chip-switch-pause-scans")
                 && textOf("degrade-pause-scans-line").matches(".*frees [1-9].*"));
-    flipAtFullLoad(() -> flip("shed-normal"), () -> undo("shed-normal"));
+    flipAtFullLoad(
+        () -> flip("shed-normal"),
+        () -> undo("shed-normal"),
+        before ->
+            before.of(RequestPriority.NORMAL).served()
+                == before.of(RequestPriority.NORMAL).ended());
     await(
         "normal requests fail",
         () ->
@@ -218,7 +226,7 @@ class TrafficWindowTest extends GuiTest {
     chooseLow();
     shot("traffic-low");
 
-    flipAtFullLoad(this::chooseMedium, this::chooseLow);
+    flipAtFullLoad(this::chooseMedium, this::chooseLow, _ -> true);
 
     assertThat(state().events())
         .noneMatch(event -> event.title().key() == DegradationMsg.BREAKER_OPENS);
