@@ -40,7 +40,7 @@ import org.testfx.api.FxToolkit;
 @Timeout(1_800)
 @NeedsTiming
 class InterruptedTalkTest extends GuiTest {
-  static final List<String> NAMES = TalkTest.NAMES;
+  static final List<String> NAMES = TalkFixture.NAMES;
   private static final Logger log = LoggerFactory.getLogger(InterruptedTalkTest.class);
   private static final long SEED = Long.getLong("seed", 93);
   private static final int QUESTIONS = Integer.getInteger("talk.questions", 3);
