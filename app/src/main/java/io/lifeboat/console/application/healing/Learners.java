@@ -21,14 +21,8 @@ final class Learners {
 
   /** Whether it has caught up, so that waiting brings nothing more. */
   static boolean isReadyForPromotion(ObservedNode node, ConsoleState state) {
-    long highest =
-        state.nodes().stream()
-            .filter(ObservedNode::canParticipate)
-            .mapToLong(ObservedNode::commitIndex)
-            .max()
-            .orElse(0);
     return node.status() == NodeStatus.RUNNING
-        && EngineAdapters.of(state).hasCaughtUp(node.commitIndex(), highest)
+        && EngineAdapters.of(state).hasCaughtUp(node.commitIndex(), state.highestCommitIndex())
         && awaitingPromotion(state).contains(node.node());
   }
 }

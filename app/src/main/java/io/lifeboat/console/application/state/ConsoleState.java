@@ -321,6 +321,15 @@ public record ConsoleState(
         > 1;
   }
 
+  /** The highest commit index of the nodes that can take part. */
+  public long highestCommitIndex() {
+    return nodes.stream()
+        .filter(ObservedNode::canParticipate)
+        .mapToLong(ObservedNode::commitIndex)
+        .max()
+        .orElse(0);
+  }
+
   /** Whether a repair has started and not ended. The node may be no member meanwhile. */
   public boolean isUnderRepair(NodeId node) {
     DetectionState.RepairState repair = detection.repairs().get(node);

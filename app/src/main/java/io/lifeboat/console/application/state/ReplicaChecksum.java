@@ -76,13 +76,7 @@ public record ReplicaChecksum(Standing standing, @Nullable String digits, long b
           : new ReplicaChecksum(Standing.DIFFERS, digits(state, digest), 0);
     }
     if (digest == null) {
-      long behind =
-          state.nodes().stream()
-                  .filter(ObservedNode::canParticipate)
-                  .mapToLong(ObservedNode::commitIndex)
-                  .max()
-                  .orElse(0)
-              - node.indexes().applied();
+      long behind = state.highestCommitIndex() - node.indexes().applied();
       boolean lacksIndex =
           state.run().engine().has(EngineKind.Trait.REVISIONS)
               || node.indexes().applied() < node.digestIndex();

@@ -122,13 +122,7 @@ record NodeCardModel(
 
   /** How many committed entries a running node lacks; 0 when that is within the usual. */
   private static long entriesBehind(ConsoleState state, ObservedNode node) {
-    long newest =
-        state.nodes().stream()
-            .filter(ObservedNode::canParticipate)
-            .mapToLong(ObservedNode::commitIndex)
-            .max()
-            .orElse(0);
-    long lag = newest - node.commitIndex();
+    long lag = state.highestCommitIndex() - node.commitIndex();
     double usual = Math.max(LEAST_LAG, state.client().acknowledgedPerSecond() * LAG_SECONDS);
     return node.status() == NodeStatus.RUNNING && lag > usual ? lag : 0;
   }
