@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
@@ -171,10 +172,10 @@ final class ActionRater {
                       < progress.left().wantedMargin();
           case OperatorCommand.StopNode _,
               OperatorCommand.RestartNode _,
-              OperatorCommand.RebuildNode _,
-              OperatorCommand.ReplaceNode _,
               NemesisCommand.KillNode _ ->
-              hitsHealthyNode;
+              hitsHealthyNode
+                  && !onlyDisturbs(CommandNames.targets(command).getFirst(), progress, state);
+          case OperatorCommand.RebuildNode _, OperatorCommand.ReplaceNode _ -> hitsHealthyNode;
           case OperatorCommand.TransferLeadership c -> state.detection().isDamaged(c.node());
           case OperatorCommand.RollingRestart _, NemesisCommand.Inject _ -> true;
           case OperatorCommand.RestoreBackup _ -> !drill.acceptsRestore();
@@ -182,6 +183,16 @@ final class ActionRater {
           case OperatorCommand.SetWorkload c -> !c.settings().enabled() && !drill.acceptsRestore();
           default -> stopsWrites(command) && !drill.acceptsRestore();
         };
+  }
+
+  /** A member that can send but hears nobody does no work, and its elections depose the leader. */
+  private static boolean onlyDisturbs(NodeId node, DrillProgress progress, ConsoleState state) {
+    Topology topology = state.topology();
+    return progress.rules() >= ScoringRules.SINCE_1_3
+        && topology.voters().size() > 1
+        && !topology.isCutOff(node)
+        && topology.voters().stream()
+            .allMatch(peer -> peer.equals(node) || topology.cut().contains(new Link(peer, node)));
   }
 
   private static boolean needsRepair(NodeId node, DrillProgress progress, ConsoleState state) {

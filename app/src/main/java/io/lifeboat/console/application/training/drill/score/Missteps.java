@@ -43,7 +43,7 @@ record Missteps(
   }
 
   private static @Nullable Finding findRemoval(DrillProgress was, Transition transition) {
-    if (was.rules() < ScoringRules.QUOTA_AND_GUESSES) {
+    if (was.rules() < ScoringRules.SINCE_1_3) {
       return null;
     }
     if (isGuessing(was)) {

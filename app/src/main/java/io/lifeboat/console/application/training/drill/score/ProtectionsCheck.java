@@ -26,7 +26,7 @@ final class ProtectionsCheck {
 
   /** Flags outlast a start that has failed, so they count and not the commands. */
   private static Optional<Finding> findLiftedLimit(DrillProgress progress) {
-    if (progress.rules() < ScoringRules.QUOTA_AND_GUESSES) {
+    if (progress.rules() < ScoringRules.SINCE_1_3) {
       return Optional.empty();
     }
     ConsoleState now = progress.left().state();

@@ -5,11 +5,11 @@ package io.lifeboat.console.application.training.drill.score;
  * same facts as before does not change a stored score.
  */
 public final class ScoringRules {
-  /** A quota must stay within its limit, and no intact member may be removed on a guess. */
-  static final int QUOTA_AND_GUESSES = 1;
+  /** Adds the limit of a quota, removals on a guess, and stopping a member that hears nobody. */
+  static final int SINCE_1_3 = 1;
 
   /** The version for new plays. */
-  public static final int CURRENT = QUOTA_AND_GUESSES;
+  public static final int CURRENT = SINCE_1_3;
 
   private ScoringRules() {}
 }

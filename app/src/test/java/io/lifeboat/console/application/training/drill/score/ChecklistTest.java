@@ -141,6 +141,32 @@ class ChecklistTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "restart, 1>3 2>3, NEEDED",
+    "kill, 1>3 2>3, NEEDED",
+    "rebuild, 1>3 2>3, UNNECESSARY",
+    "restart, 2>3, UNNECESSARY",
+    "restart, 3>1 3>2, UNNECESSARY",
+    "restart, 1>3 2>3 3>1 3>2, UNNECESSARY"
+  })
+  void memberThatSendsButHearsNobodyMayBeStoppedBeforeAnyOutage(
+      String action, String cutLinks, Rating expected) {
+    NodeId node = NodeId.of(3);
+    DrillRun run = DrillRun.begun();
+    for (String link : cutLinks.split(" ", -1)) {
+      run.tell(new Fact.LinkCut(NodeId.of(link.charAt(0) - '0'), NodeId.of(link.charAt(2) - '0')));
+    }
+    run.trainee(
+        switch (action) {
+          case "restart" -> new OperatorCommand.RestartNode(node, 0);
+          case "kill" -> new KillNode(node, 0);
+          default -> new OperatorCommand.RebuildNode(node);
+        });
+
+    assertThat(run.calm(6).course().response().actions().getFirst().rating()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
   @CsvSource({"2, 0, MET", "3, 0, FAILED", "0, 5, FAILED"})
   void guessingDoesNotNameTheCause(int before, int after, State expected) {
     DrillRun run = DrillRun.begun().leaderDies().cue("diagnose");
