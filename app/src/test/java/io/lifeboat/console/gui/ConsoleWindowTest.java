@@ -41,6 +41,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +89,20 @@ class ConsoleWindowTest extends GuiTest {
     await("the cause", () -> textOf("last-command").endsWith("there is no backup old …"));
     assertThat(onFx(() -> find("last-command").getAccessibleText())).endsWith(backups.getLast());
     assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+  }
+
+  @Test
+  void footerKeepsOutcomeOfCommandWhoseNameDoesNotFit() throws Exception {
+    CommandId id = new CommandId("c99");
+    VerifyBackup verify = new VerifyBackup("W".repeat(200));
+    cluster.tell(new Fact.CommandRequested(id, verify, Actor.OPERATOR), id);
+    cluster.tell(new Fact.CommandCompleted(id, Outcome.Ok.PLAIN), id);
+
+    await("the outcome", () -> textOf("last-command").endsWith("done"));
+    assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+    assertThat(onFx(() -> ((Text) find("last-command").lookup(".text")).getText()))
+        .contains("...")
+        .endsWith("done");
   }
 
   @Test

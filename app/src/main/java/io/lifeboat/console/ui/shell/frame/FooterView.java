@@ -26,6 +26,7 @@ import javafx.beans.property.StringProperty;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.Ikon;
@@ -57,6 +58,8 @@ public final class FooterView extends HBox {
             Bindings.createStringBinding(
                 this::fittingResult, result, command.widthProperty(), command.fontProperty()));
     command.setTooltip(whole);
+    // If not even one clause fits, its end says what became of the command.
+    command.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
     Boxes.stretched(command);
     run.setId("run-facts");
     run.setMinWidth(USE_PREF_SIZE);
