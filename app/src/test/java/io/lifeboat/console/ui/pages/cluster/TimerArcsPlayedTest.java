@@ -103,7 +103,8 @@ class TimerArcsPlayedTest {
           s ->
               s.service().leaderReady()
                   && s.nodes().stream().allMatch(node -> node.commitIndex() > 0));
-      run(cluster, new NemesisCommand.SplitVote(3_000));
+      // Every timer runs out meanwhile, and the race ends before it is called long.
+      run(cluster, new NemesisCommand.SplitVote(3L * TIMEOUT_MS));
       ConsoleState won = awaitState(store, s -> s.elections().timers().outcome() != null);
 
       assertThat(reason(won)).contains("the vote was split");
