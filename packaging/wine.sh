@@ -127,7 +127,10 @@ input=
 scenarios=$root/assets/src/main/resources/io/lifeboat/assets/scenarios
 # Beside the shipped load, the Java of a killed node does not start again within the run on two cores.
 sed 's/"operationsPerSecond": 200/"operationsPerSecond": 10/' "$scenarios/leader-loss.json" >"$work/light-load.json"
-for scenario in "$(windows "$work/light-load.json")" leader-frozen bit-flip-and-crash paxos-bit-flip; do
+# Under Wine, the Java of a node needs longer to start than this scenario waits before its repair.
+sed 's/"atMs": 12000/"atMs": 30000/; s/"durationMs": 15000/"durationMs": 60000/' "$scenarios/bit-flip-and-crash.json" \
+  >"$work/late-repair.json"
+for scenario in "$(windows "$work/light-load.json")" leader-frozen "$(windows "$work/late-repair.json")" paxos-bit-flip; do
   try run "$scenario" --processes
 done
 [ -z "${DISPLAY:-}" ] || try smoke
