@@ -128,7 +128,7 @@
 
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <google-java-format.version>1.36.1</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <formatter.phase>verify</formatter.phase>
     <formatter.action>--dry-run</formatter.action>
     <formatter.result>--set-exit-if-changed</formatter.result>

@@ -60,13 +60,12 @@ public final class Launcher {
   /** Runs the command line. Without a subcommand, opens the console. */
   public static void main(String[] arguments) {
     LogProvider.install();
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, error) -> {
-          if (!MemoryWatchdog.takes(error)) {
-            LoggerFactory.getLogger(Launcher.class)
-                .error("LB-001: uncaught in thread {}", thread.getName(), error);
-          }
-        });
+    Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
+      if (!MemoryWatchdog.takes(error)) {
+        LoggerFactory.getLogger(Launcher.class)
+            .error("LB-001: uncaught in thread {}", thread.getName(), error);
+      }
+    });
     configureCacheDirectories(UserDirectories.ofCurrentUser().cache());
     GraphicsCard.detect();
     boolean gallery = arguments.length == 1 && arguments[0].equals(GalleryApplication.NAME);

@@ -96,13 +96,12 @@ public final class OpenFileRules implements BeforeEachCallback, AfterEachCallbac
 
   private static String callers() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .filter(frame -> frame.getClassName().startsWith("io."))
-                    .skip(2)
-                    .limit(8)
-                    .map(frame -> "\n  at " + frame)
-                    .collect(Collectors.joining()));
+        .walk(frames ->
+            frames
+                .filter(frame -> frame.getClassName().startsWith("io."))
+                .skip(2)
+                .limit(8)
+                .map(frame -> "\n  at " + frame)
+                .collect(Collectors.joining()));
   }
 }

@@ -170,11 +170,10 @@ public record ClusterConfig(
   }
 
   public ClusterConfig withTimeouts(int electionMs, int heartbeat) {
-    return with(
-        draft -> {
-          draft.electionTimeoutMs = electionMs;
-          draft.heartbeatMs = heartbeat;
-        });
+    return with(draft -> {
+      draft.electionTimeoutMs = electionMs;
+      draft.heartbeatMs = heartbeat;
+    });
   }
 
   public ClusterConfig withDataDirectory(@Nullable Path directory) {
@@ -195,11 +194,10 @@ public record ClusterConfig(
 
   /** Returns a copy with the strategies of the level. The number of nodes stays as it is. */
   public ClusterConfig withTolerance(ToleranceLevel level) {
-    return with(
-        draft -> {
-          draft.tolerance = level;
-          draft.strategies = level.strategies();
-        });
+    return with(draft -> {
+      draft.tolerance = level;
+      draft.strategies = level.strategies();
+    });
   }
 
   /** Returns a copy that overrides the strategies of the tolerance level. */

@@ -96,13 +96,12 @@ record Licences(Rules rules) {
   List<String> objections(List<Part> parts) {
     return parts.stream()
         .filter(part -> part.licences().isEmpty() || !rules.allowed().containsAll(part.licences()))
-        .map(
-            part ->
-                part.id()
-                    + " "
-                    + part.version()
-                    + ": "
-                    + (part.licences().isEmpty() ? "none" : String.join(", ", part.licences())))
+        .map(part ->
+            part.id()
+                + " "
+                + part.version()
+                + ": "
+                + (part.licences().isEmpty() ? "none" : String.join(", ", part.licences())))
         .toList();
   }
 

@@ -224,11 +224,8 @@ public final class CompositionRoot {
       window.startTour();
     }
     // Wait for the first frame, because the cluster's threads would delay it.
-    FxThread.later(
-        () ->
-            cluster
-                .start()
-                .whenComplete((done, error) -> FxThread.run(() -> onStartCompleted(error))));
+    FxThread.later(() ->
+        cluster.start().whenComplete((done, error) -> FxThread.run(() -> onStartCompleted(error))));
   }
 
   /** Called on the JavaFX thread when every node takes part. */
@@ -280,16 +277,15 @@ public final class CompositionRoot {
   }
 
   private void showUncaught(Throwable error) {
-    FxThread.run(
-        () -> {
-          if (!closing.get()) {
-            dialogs.showError(
-                Failure.CONSOLE.code(),
-                i18n.text(UiMsg.ERROR_UNCAUGHT),
-                String.valueOf(error),
-                () -> {});
-          }
-        });
+    FxThread.run(() -> {
+      if (!closing.get()) {
+        dialogs.showError(
+            Failure.CONSOLE.code(),
+            i18n.text(UiMsg.ERROR_UNCAUGHT),
+            String.valueOf(error),
+            () -> {});
+      }
+    });
   }
 
   /**
@@ -317,17 +313,15 @@ public final class CompositionRoot {
     patience.play();
     Thread.ofPlatform()
         .name("console-shutdown")
-        .start(
-            () -> {
-              closeAll();
-              save.accept(after);
-              FxThread.run(
-                  () -> {
-                    patience.stop();
-                    window.stop();
-                    whenDone.run();
-                  });
-            });
+        .start(() -> {
+          closeAll();
+          save.accept(after);
+          FxThread.run(() -> {
+            patience.stop();
+            window.stop();
+            whenDone.run();
+          });
+        });
   }
 
   /** Cancels a running comparison when the process receives a signal. Safe to call twice. */

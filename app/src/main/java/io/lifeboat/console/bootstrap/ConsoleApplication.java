@@ -254,11 +254,10 @@ public final class ConsoleApplication {
     classroom = room;
     Stage stage = new Stage();
     stage.getIcons().setAll(WindowIcons.load());
-    stage.setOnCloseRequest(
-        e -> {
-          e.consume();
-          room.confirmQuit(this::confirmQuit);
-        });
+    stage.setOnCloseRequest(e -> {
+      e.consume();
+      room.confirmQuit(this::confirmQuit);
+    });
     OpenSession first = show(session, stage, loaded.preferences());
     String line = classLine;
     if (line != null) {
@@ -487,11 +486,10 @@ public final class ConsoleApplication {
       return;
     }
     DrillSession drill = from.drill();
-    switchTo(
-        () ->
-            drill == null
-                ? sessions.ofExercise(null, 0, copy, checkpoint)
-                : sessions.ofExercise(drill.drill(), drill.seed(), copy, checkpoint));
+    switchTo(() ->
+        drill == null
+            ? sessions.ofExercise(null, 0, copy, checkpoint)
+            : sessions.ofExercise(drill.drill(), drill.seed(), copy, checkpoint));
   }
 
   /** Opens a drill, an exercise or a demonstration. */

@@ -38,11 +38,10 @@ public final class GalleryApplication {
     Stage stage = new Stage();
     stage.setTitle(NAME);
     stage.setScene(scene());
-    stage.setOnHidden(
-        e -> {
-          ToolkitLifecycle.exit();
-          ended.countDown();
-        });
+    stage.setOnHidden(e -> {
+      ToolkitLifecycle.exit();
+      ended.countDown();
+    });
     stage.show();
   }
 

@@ -50,13 +50,12 @@ public record HeadlessConsole(HttpGateway http, Consumer<Text> news, Consumer<Te
 
   private void announce() {
     http.curlLine()
-        .ifPresent(
-            line -> {
-              news.accept(Text.of(HttpMsg.LISTENING, line));
-              if (!http.needsToken()) {
-                news.accept(Text.of(HttpMsg.TOKEN_FOR_LATER, http.tokenOption()));
-              }
-            });
+        .ifPresent(line -> {
+          news.accept(Text.of(HttpMsg.LISTENING, line));
+          if (!http.needsToken()) {
+            news.accept(Text.of(HttpMsg.TOKEN_FOR_LATER, http.tokenOption()));
+          }
+        });
     news.accept(Text.of(HttpMsg.RUNNING));
   }
 }

@@ -93,11 +93,10 @@ public record HeadlessDrill(
             confined,
             confined);
     Set<Text> reported = new HashSet<>();
-    controller.setOnChange(
-        () -> {
-          Optional.ofNullable(controller.debrief()).ifPresent(debrief::complete);
-          Optional.ofNullable(controller.statusMessage()).filter(reported::add).ifPresent(problems);
-        });
+    controller.setOnChange(() -> {
+      Optional.ofNullable(controller.debrief()).ifPresent(debrief::complete);
+      Optional.ofNullable(controller.statusMessage()).filter(reported::add).ifPresent(problems);
+    });
     controller.useName(history.nameAtStart(names, options.config().access().name()), names::save);
     controller.attach(drill);
     controller.begin();

@@ -48,10 +48,9 @@ public final class IdleBenchmark implements BenchmarkRunner.Benchmark {
   @Override
   public void run(CompositionRoot console, Stage stage, Path recordings, Sleeper sleeper)
       throws InterruptedException {
-    FxThread.later(
-        () ->
-            Objects.requireNonNull(console.window().scene())
-                .addPostLayoutPulseListener(pulses::incrementAndGet));
+    FxThread.later(() ->
+        Objects.requireNonNull(console.window().scene())
+            .addPostLayoutPulseListener(pulses::incrementAndGet));
     result.accept(measure(console, stage, sleeper));
   }
 
@@ -94,11 +93,10 @@ public final class IdleBenchmark implements BenchmarkRunner.Benchmark {
 
   private ConsoleCost.Row measureOverload(CompositionRoot console, Stage stage, Sleeper sleeper)
       throws InterruptedException {
-    FxThread.later(
-        () -> {
-          stage.setIconified(false);
-          console.window().layout().selectPanels(Map.of("centre", "traffic"));
-        });
+    FxThread.later(() -> {
+      stage.setIconified(false);
+      console.window().layout().selectPanels(Map.of("centre", "traffic"));
+    });
     console.cluster().submit(new Overload(Overload.DEFAULT_FACTOR, 0));
     sleeper.sleep(each); // until the policy has reacted, and the new paths are compiled
     return measureRow(ConsoleCost.OVERLOADED, "", each.multipliedBy(MAIN_TIMES), sleeper);

@@ -96,28 +96,25 @@ public final class RecordingWindows implements AutoCloseable {
     boolean follows = trainee != null;
     Thread.ofVirtual()
         .name("open-recording")
-        .start(
-            () -> {
-              RecordingLock lock = recordings.lock(file);
-              try {
-                ReplayPlayer player =
-                    ReplayPlayer.of(
-                        file,
-                        follows
-                            ? RecordingIndex.open(file, true)
-                            : RecordingIndex.openPaused(file));
-                if (follows) {
-                  player.seekToEnd();
-                } else {
-                  player.seekToFirstLeader();
-                }
-                FxThread.later(() -> show(player, lock, preferences, trainee));
-              } catch (IOException e) {
-                lock.close();
-                log.warn("{} cannot be opened", file.getFileName(), e);
-                FxThread.later(() -> refused.accept(file, e));
-              }
-            });
+        .start(() -> {
+          RecordingLock lock = recordings.lock(file);
+          try {
+            ReplayPlayer player =
+                ReplayPlayer.of(
+                    file,
+                    follows ? RecordingIndex.open(file, true) : RecordingIndex.openPaused(file));
+            if (follows) {
+              player.seekToEnd();
+            } else {
+              player.seekToFirstLeader();
+            }
+            FxThread.later(() -> show(player, lock, preferences, trainee));
+          } catch (IOException e) {
+            lock.close();
+            log.warn("{} cannot be opened", file.getFileName(), e);
+            FxThread.later(() -> refused.accept(file, e));
+          }
+        });
   }
 
   private RecordingsController createController() {

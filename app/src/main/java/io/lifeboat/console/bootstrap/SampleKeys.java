@@ -38,12 +38,11 @@ final class SampleKeys {
       CompletableFuture<Void> ready = new CompletableFuture<>();
       // The subscription ends with the cluster.
       var _ =
-          cluster.subscribe(
-              record -> {
-                if (record.fact() instanceof Fact.LeaderReady) {
-                  ready.complete(null);
-                }
-              });
+          cluster.subscribe(record -> {
+            if (record.fact() instanceof Fact.LeaderReady) {
+              ready.complete(null);
+            }
+          });
       var _ =
           ready
               .thenComposeAsync(_ -> cluster.start())
@@ -54,12 +53,11 @@ final class SampleKeys {
   private static void send(ClientPort port, ClientRequest.Put write) {
     var _ =
         port.send(write)
-            .thenAccept(
-                answer -> {
-                  if (!(answer instanceof ClientAnswer.Served)) {
-                    log.info("The sample key {} may be missing: {}", write.key(), answer);
-                  }
-                });
+            .thenAccept(answer -> {
+              if (!(answer instanceof ClientAnswer.Served)) {
+                log.info("The sample key {} may be missing: {}", write.key(), answer);
+              }
+            });
   }
 
   private static ClientRequest.Put put(String key, String value) {

@@ -162,10 +162,8 @@ final class Session implements AutoCloseable {
       return port.through(led.exercise().traineeClients(port));
     }
     ClientPort held = ClientPort.unavailable(Explanation.EXERCISE_ON_HOLD.of());
-    return port.through(
-        request ->
-            (terminalRestriction() == TerminalService.Restriction.ON_HOLD ? held : port)
-                .send(request));
+    return port.through(request ->
+        (terminalRestriction() == TerminalService.Restriction.ON_HOLD ? held : port).send(request));
   }
 
   /** Whether this is the user's own cluster, rather than a drill, exercise or demonstration. */

@@ -145,16 +145,14 @@ public final class SmokeTestRunner implements ConsoleObserver {
         .commands()
         .submit(new KillNode(leader, 0))
         .outcome()
-        .thenAccept(
-            outcome ->
-                FxThread.run(
-                    () -> {
-                      if (outcome instanceof Outcome.Ok) {
-                        completeStep(SmokeStep.NEXT_LEADER, leader.toString());
-                      } else {
-                        fail(outcome.toString());
-                      }
-                    }));
+        .thenAccept(outcome ->
+            FxThread.run(() -> {
+              if (outcome instanceof Outcome.Ok) {
+                completeStep(SmokeStep.NEXT_LEADER, leader.toString());
+              } else {
+                fail(outcome.toString());
+              }
+            }));
   }
 
   /** Reports the step that was reached and starts waiting for the next. */

@@ -107,14 +107,13 @@ public final class TalkExporter {
     ConsoleWindow window = console.window();
     new TalkRecorder(window.presentation(), stage.getScene().getRoot(), window::drawNow, onSlide)
         .record(demo, seed)
-        .whenComplete(
-            (_, error) -> {
-              if (error == null) {
-                ended.complete(Optional.empty());
-              } else {
-                ended.completeExceptionally(error);
-              }
-            });
+        .whenComplete((_, error) -> {
+          if (error == null) {
+            ended.complete(Optional.empty());
+          } else {
+            ended.completeExceptionally(error);
+          }
+        });
     shrink(stage);
   }
 

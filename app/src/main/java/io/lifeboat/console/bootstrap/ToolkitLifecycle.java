@@ -106,13 +106,12 @@ final class ToolkitLifecycle {
   private static void runBetweenFrames(Runnable hook) {
     if (!exiting) {
       CompletableFuture<Void> stopped = new CompletableFuture<>();
-      FxThread.later(
-          () -> {
-            hook.run();
-            stopped.complete(null);
-            // Later tasks would fail without the renderer, so the thread rests until the end.
-            new Semaphore(0).acquireUninterruptibly();
-          });
+      FxThread.later(() -> {
+        hook.run();
+        stopped.complete(null);
+        // Later tasks would fail without the renderer, so the thread rests until the end.
+        new Semaphore(0).acquireUninterruptibly();
+      });
       stopped.completeOnTimeout(null, FRAME_LIMIT_S, TimeUnit.SECONDS).join();
     }
     hook.run();

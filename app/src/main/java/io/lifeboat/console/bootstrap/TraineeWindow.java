@@ -62,11 +62,10 @@ final class TraineeWindow {
         () -> FxThread.later(() -> console.window().showExercise(exercise.localStatus())));
     exercise.nameLocalTrainee(drills.name());
     stage.getIcons().setAll(WindowIcons.load());
-    stage.setOnCloseRequest(
-        e -> {
-          e.consume();
-          stage.hide();
-        });
+    stage.setOnCloseRequest(e -> {
+      e.consume();
+      stage.hide();
+    });
   }
 
   boolean isShown() {

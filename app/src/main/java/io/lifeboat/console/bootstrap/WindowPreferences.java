@@ -96,9 +96,8 @@ final class WindowPreferences {
 
   private static boolean isOnScreen(WindowBounds place) {
     return Screen.getScreens().stream()
-        .anyMatch(
-            screen ->
-                screen.getVisualBounds().contains(place.x() + place.width() / 2, place.y() + 20));
+        .anyMatch(screen ->
+            screen.getVisualBounds().contains(place.x() + place.width() / 2, place.y() + 20));
   }
 
   /** Calls the listener whenever the user chooses a language, an appearance or a view. */

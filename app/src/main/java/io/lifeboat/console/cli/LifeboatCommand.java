@@ -119,19 +119,18 @@ public record LifeboatCommand(
     line.setParameterExceptionHandler(
         (e, args) -> UserErrorPrinter.print(terminal, messages, e, Subcommands.names()));
     line.setExecutionExceptionHandler((e, command, parsed) -> reportFailure(messages, e));
-    line.setExecutionStrategy(
-        parsed -> {
-          if (parsed.isUsageHelpRequested() && !parsed.unmatched().contains(HelpCommand.ALL)) {
-            ShortHelp.print(terminal, messages);
-            return ExitCode.HOLDS;
-          }
-          Integer helped = CommandLine.executeHelpRequest(parsed);
-          if (helped != null) {
-            return helped;
-          }
-          UserErrorPrinter.rejectMisplacedOptions(parsed, messages);
-          return new CommandLine.RunLast().execute(parsed);
-        });
+    line.setExecutionStrategy(parsed -> {
+      if (parsed.isUsageHelpRequested() && !parsed.unmatched().contains(HelpCommand.ALL)) {
+        ShortHelp.print(terminal, messages);
+        return ExitCode.HOLDS;
+      }
+      Integer helped = CommandLine.executeHelpRequest(parsed);
+      if (helped != null) {
+        return helped;
+      }
+      UserErrorPrinter.rejectMisplacedOptions(parsed, messages);
+      return new CommandLine.RunLast().execute(parsed);
+    });
     return terminal.finalExitCode(line.execute(complete.toArray(String[]::new)), messages);
   }
 

@@ -130,12 +130,11 @@ final class PresentCommand extends BaseCommand {
   private void print(List<Demo> demos) {
     List<List<String>> rows =
         demos.stream()
-            .map(
-                demo ->
-                    List.of(
-                        PlainLine.of(demo.id()),
-                        messages.get(CliMsg.PRESENT_MINUTES, demo.minutes()),
-                        PlainLine.of(demo.title().in(messages.language()))))
+            .map(demo ->
+                List.of(
+                    PlainLine.of(demo.id()),
+                    messages.get(CliMsg.PRESENT_MINUTES, demo.minutes()),
+                    PlainLine.of(demo.title().in(messages.language()))))
             .toList();
     Columns.formatTable(rows, column -> false)
         .forEach(line -> terminal.out().println(line.strip()));

@@ -172,12 +172,11 @@ final class Subcommands {
   /** Adds only those that the arguments need, because reading all annotations slows the start. */
   static void addTo(CommandLine root, CommandContext context, List<String> arguments) {
     boolean all = arguments.stream().anyMatch(NEEDS_ALL.asMatchPredicate());
-    ALL.forEach(
-        (name, command) -> {
-          if (all || arguments.contains(name)) {
-            root.addSubcommand(name, command.apply(context).commandLine());
-          }
-        });
+    ALL.forEach((name, command) -> {
+      if (all || arguments.contains(name)) {
+        root.addSubcommand(name, command.apply(context).commandLine());
+      }
+    });
     // A key or a value that starts with @ is no argument file.
     root.setExpandAtFiles(!Set.of("put", "get", "do").contains(firstIn(arguments)));
     Map<String, IHelpSectionRenderer> sections = new HashMap<>(root.getHelpSectionMap());

@@ -42,11 +42,10 @@ public final class House {
    * quicker.
    */
   public static JavaClasses bare(Supplier<JavaClasses> importing) {
-    return ArchConfiguration.withThreadLocalScope(
-        configuration -> {
-          configuration.setResolveMissingDependenciesFromClassPath(false);
-          return importing.get();
-        });
+    return ArchConfiguration.withThreadLocalScope(configuration -> {
+      configuration.setResolveMissingDependenciesFromClassPath(false);
+      return importing.get();
+    });
   }
 
   static Path mainClasses() {

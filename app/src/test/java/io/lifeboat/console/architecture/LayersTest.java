@@ -67,10 +67,9 @@ final class LayersTest {
       origin.getDirectDependenciesFromSelf().stream()
           .map(dependency -> dependency.getTargetClass().getBaseComponentType())
           .filter(target -> isBelow(target, root))
-          .filter(
-              target ->
-                  depths.getOrDefault(drawnName(target, root, depths.keySet()), drawing.size())
-                      < depths.get(name))
+          .filter(target ->
+              depths.getOrDefault(drawnName(target, root, depths.keySet()), drawing.size())
+                  < depths.get(name))
           .forEach(target -> found.add(origin.getSimpleName() + " uses " + target.getSimpleName()));
     }
     return found;

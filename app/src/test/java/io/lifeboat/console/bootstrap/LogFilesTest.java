@@ -74,11 +74,10 @@ class LogFilesTest {
     }
     assertThat(heard.list)
         .singleElement()
-        .satisfies(
-            event -> {
-              assertThat(event.getLevel()).isEqualTo(ch.qos.logback.classic.Level.WARN);
-              assertThat(event.getFormattedMessage()).isEqualTo("loaded from a class path");
-            });
+        .satisfies(event -> {
+          assertThat(event.getLevel()).isEqualTo(ch.qos.logback.classic.Level.WARN);
+          assertThat(event.getFormattedMessage()).isEqualTo("loaded from a class path");
+        });
   }
 
   @Test

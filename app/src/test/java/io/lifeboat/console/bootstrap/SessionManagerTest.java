@@ -195,13 +195,12 @@ class SessionManagerTest {
 
   @Test
   void restoresOwnSessionWhenReplacementFails() {
-    assertThatThrownBy(
-            () ->
-                sessions.replace(
-                    own,
-                    () -> {
-                      throw new IllegalStateException("no directory");
-                    }))
+    assertThatThrownBy(() ->
+            sessions.replace(
+                own,
+                () -> {
+                  throw new IllegalStateException("no directory");
+                }))
         .hasMessage("no directory");
 
     assertThat(sessions.returnToOwn(own)).isSameAs(own);

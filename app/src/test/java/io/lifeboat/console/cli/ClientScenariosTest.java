@@ -33,12 +33,11 @@ class ClientScenariosTest {
     String selected = System.getProperty("clients", ".*");
     try (Stream<Path> files = Files.list(FOLDER)) {
       return files.map(file -> file.getFileName().toString()).sorted().toList().stream()
-          .flatMap(
-              file ->
-                  Stream.of(EngineKind.values())
-                      .filter(engine -> !(engine.isExternal() && file.contains("applied-wrongly")))
-                      .filter(engine -> (engine.name() + " " + file).matches(selected))
-                      .map(engine -> Arguments.of(engine, file)));
+          .flatMap(file ->
+              Stream.of(EngineKind.values())
+                  .filter(engine -> !(engine.isExternal() && file.contains("applied-wrongly")))
+                  .filter(engine -> (engine.name() + " " + file).matches(selected))
+                  .map(engine -> Arguments.of(engine, file)));
     }
   }
 

@@ -92,9 +92,8 @@ class EveryScenarioPlayedTest {
         .containsPattern(unsent);
 
     List<FactRecord> planted = new ArrayList<>(HistoryReader.read(recording).facts());
-    planted.removeIf(
-        record ->
-            record.fact() instanceof Fact.GatewayFigures figures && figures.classes().isEmpty());
+    planted.removeIf(record ->
+        record.fact() instanceof Fact.GatewayFigures figures && figures.classes().isEmpty());
     assertThat(AccountCheck.mismatchIn(planted)).as("without the unsent requests").isPresent();
   }
 

@@ -394,11 +394,10 @@ class LifeboatCommandTest {
     List<String> internal = List.of("manual", "relay", "agent");
     assertThat(Subcommands.names())
         .containsAll(internal)
-        .allSatisfy(
-            name ->
-                assertThat(out.toString().lines())
-                    .filteredOn(line -> line.matches("  " + name + " .{1,80}"))
-                    .hasSize(internal.contains(name) ? 0 : 1));
+        .allSatisfy(name ->
+            assertThat(out.toString().lines())
+                .filteredOn(line -> line.matches("  " + name + " .{1,80}"))
+                .hasSize(internal.contains(name) ? 0 : 1));
     assertThat(out.toString()).contains("[COMMAND]");
   }
 

@@ -119,13 +119,11 @@ class MachineSleepTest {
     String when = "after " + stop.plusSeconds(wall) + ", seed " + SEED;
     await(when)
         .atMost(BACK_WITHIN)
-        .untilAsserted(
-            () -> {
-              SleepingConsole.Report now = ask("");
-              assertThat(now.status()).as(now.events()).isEqualTo(before.status());
-              assertThat(now.pausedMs())
-                  .isGreaterThanOrEqualTo(stop.plusSeconds(monotonic).toMillis());
-            });
+        .untilAsserted(() -> {
+          SleepingConsole.Report now = ask("");
+          assertThat(now.status()).as(now.events()).isEqualTo(before.status());
+          assertThat(now.pausedMs()).isGreaterThanOrEqualTo(stop.plusSeconds(monotonic).toMillis());
+        });
     assertStaysAs(before, WATCHED.plusMillis(random.nextInt(1_000)), when);
     SleepingConsole.Report after = ask("");
     assertThat(before.leftMs() - after.leftMs())
@@ -138,13 +136,12 @@ class MachineSleepTest {
     await(when)
         .during(time)
         .atMost(time.plus(BACK_WITHIN))
-        .untilAsserted(
-            () -> {
-              SleepingConsole.Report now = ask("");
-              assertThat(now.alarms()).as(now.events()).isEqualTo(before.alarms());
-              assertThat(now.term()).as(now.events()).isEqualTo(before.term());
-              assertThat(now.status()).isEqualTo(before.status());
-            });
+        .untilAsserted(() -> {
+          SleepingConsole.Report now = ask("");
+          assertThat(now.alarms()).as(now.events()).isEqualTo(before.alarms());
+          assertThat(now.term()).as(now.events()).isEqualTo(before.term());
+          assertThat(now.status()).isEqualTo(before.status());
+        });
   }
 
   /** Next to other tests, the console can lack processor time, which rightly raises alarms. */

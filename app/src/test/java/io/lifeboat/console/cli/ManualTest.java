@@ -96,10 +96,9 @@ class ManualTest {
   private static List<String> inAllPages(BiFunction<Path, String, List<String>> check) {
     assertThat(checker.pages()).hasSizeGreaterThan(50);
     return checker.pages().stream()
-        .flatMap(
-            page ->
-                check.apply(page, ManualChecker.read(page)).stream()
-                    .map(mistake -> ROOT.relativize(page) + ": " + mistake))
+        .flatMap(page ->
+            check.apply(page, ManualChecker.read(page)).stream()
+                .map(mistake -> ROOT.relativize(page) + ": " + mistake))
         .toList();
   }
 }

@@ -79,13 +79,12 @@ class ReleasedFilesTest {
             .withDataDirectory(directory.resolve("data"))
             .withWorkload(WorkloadSettings.DEFAULT.withEnabled(false));
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
-      cluster.subscribe(
-          record -> {
-            facts.add(record.fact());
-            if (record.fact() instanceof Fact.LeaderReady leader) {
-              ready.complete(leader);
-            }
-          });
+      cluster.subscribe(record -> {
+        facts.add(record.fact());
+        if (record.fact() instanceof Fact.LeaderReady leader) {
+          ready.complete(leader);
+        }
+      });
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
       assertThat(ready.get(60, TimeUnit.SECONDS).index()).isGreaterThan(1_640);
     }

@@ -100,12 +100,8 @@ public final class SleepingConsole {
             .collect(Collectors.joining(" ")),
         state.events().stream()
             .filter(event -> event.atMicros() >= drill.begunMicros())
-            .map(
-                event ->
-                    "\n"
-                        + event.atMicros()
-                        + " "
-                        + Messages.of(Language.ENGLISH).format(event.title()))
+            .map(event ->
+                "\n" + event.atMicros() + " " + Messages.of(Language.ENGLISH).format(event.title()))
             .collect(Collectors.joining()));
   }
 }

@@ -104,9 +104,8 @@ class ThirdReleaseFilesTest {
     assertThat(saved.resolve("scores.csv")).content(StandardCharsets.UTF_8).contains(",67,70,");
     assertThat(saved.resolve("debriefs").toFile().listFiles())
         .isNotEmpty()
-        .anySatisfy(
-            debrief ->
-                assertThat(debrief).content(StandardCharsets.UTF_8).containsPattern("67\\D+70"));
+        .anySatisfy(debrief ->
+            assertThat(debrief).content(StandardCharsets.UTF_8).containsPattern("67\\D+70"));
     assertThat(outputOf("score", saved.toString())).doesNotContain("debriefs");
   }
 

@@ -28,11 +28,10 @@ class CalmWindowTest extends GuiTest {
     open(cluster, 1440, 900);
     cluster.comeUp();
     awaitLeader(NodeId.of(1));
-    onFx(
-        () -> {
-          console().display().reduceMotionProperty().set(true);
-          return null;
-        });
+    onFx(() -> {
+      console().display().reduceMotionProperty().set(true);
+      return null;
+    });
   }
 
   @Test
@@ -44,13 +43,12 @@ class CalmWindowTest extends GuiTest {
     assertThat(newSince(before)).isEmpty();
 
     // The check finds a label that is made again.
-    onFx(
-        () -> {
-          Node value = find("face-commit");
-          Pane place = (Pane) value.getParent();
-          place.getChildren().set(place.getChildren().indexOf(value), new Label("500,001"));
-          return null;
-        });
+    onFx(() -> {
+      Node value = find("face-commit");
+      Pane place = (Pane) value.getParent();
+      place.getChildren().set(place.getChildren().indexOf(value), new Label("500,001"));
+      return null;
+    });
     assertThat(newSince(before)).isNotEmpty();
   }
 
@@ -98,12 +96,11 @@ class CalmWindowTest extends GuiTest {
   }
 
   private Set<Node> everything() throws Exception {
-    return onFx(
-        () -> {
-          Set<Node> all = Collections.newSetFromMap(new IdentityHashMap<>());
-          collect(stage().getScene().getRoot(), all);
-          return all;
-        });
+    return onFx(() -> {
+      Set<Node> all = Collections.newSetFromMap(new IdentityHashMap<>());
+      collect(stage().getScene().getRoot(), all);
+      return all;
+    });
   }
 
   private static void collect(Node node, Set<Node> all) {

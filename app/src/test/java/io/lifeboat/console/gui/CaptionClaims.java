@@ -35,27 +35,24 @@ final class CaptionClaims {
       WHOLE.and(state -> state.detection().difference() == null).and(prices("100"));
   private static final Predicate<ConsoleState> OUTVOTED =
       prices("100", "900")
-          .and(
-              state ->
-                  state.detection().difference() != null
-                      && state.detection().difference().suspects().size() == 1);
+          .and(state ->
+              state.detection().difference() != null
+                  && state.detection().difference().suspects().size() == 1);
   private static final Predicate<ConsoleState> OVERLOADED =
       state -> state.ledger().overload().isPresent();
   private static final Predicate<ConsoleState> SHED =
       OVERLOADED.and(
-          traffic(
-              traffic ->
-                  traffic.of(RequestPriority.BATCH).refused() > 0
-                      && traffic.of(RequestPriority.CRITICAL).refused() == 0
-                      && traffic.of(RequestPriority.CRITICAL).served() > 0));
+          traffic(traffic ->
+              traffic.of(RequestPriority.BATCH).refused() > 0
+                  && traffic.of(RequestPriority.CRITICAL).refused() == 0
+                  && traffic.of(RequestPriority.CRITICAL).served() > 0));
   private static final Predicate<ConsoleState> FULL_SERVICE =
       OVERLOADED
           .negate()
           .and(
-              traffic(
-                  traffic ->
-                      traffic.total().refused() == 0
-                          && traffic.of(RequestPriority.BATCH).served() > 0));
+              traffic(traffic ->
+                  traffic.total().refused() == 0
+                      && traffic.of(RequestPriority.BATCH).served() > 0));
   private static final Predicate<ConsoleState> ALL_SERVED =
       WHOLE.and(
           traffic(traffic -> traffic.total().served() > 0 && traffic.total().timedOut() == 0));
@@ -130,9 +127,8 @@ final class CaptionClaims {
               WHOLE.and(SERVED),
               STOPPED,
               STOPPED.and(
-                  traffic(
-                      traffic ->
-                          traffic.sum(each -> each.kind() == RequestKind.WRITE).refused() > 0)),
+                  traffic(traffic ->
+                      traffic.sum(each -> each.kind() == RequestKind.WRITE).refused() > 0)),
               WHOLE.and(SERVED)),
           "retry-storm",
           List.of(

@@ -100,12 +100,11 @@ class ClassByClicksTest extends ClassConsoleTest {
       await("the name", () -> textOf("class-names").equals("Ada"));
       ComboBox<?> list = (ComboBox<?>) find("class-drill");
       await("the drills", () -> !list.getItems().isEmpty());
-      onFx(
-          () -> {
-            list.getSelectionModel().selectLast();
-            ((TextField) find("class-seed")).setText("42");
-            return null;
-          });
+      onFx(() -> {
+        list.getSelectionModel().selectLast();
+        ((TextField) find("class-seed")).setText("42");
+        return null;
+      });
       click("class-start");
       await("the case", () -> orders.contains(OnCall.IN_CONSOLE.draw(42).id()));
       await(
@@ -131,11 +130,10 @@ class ClassByClicksTest extends ClassConsoleTest {
   }
 
   private void requestClose() throws Exception {
-    onFx(
-        () -> {
-          stage().fireEvent(new WindowEvent(stage(), WindowEvent.WINDOW_CLOSE_REQUEST));
-          return null;
-        });
+    onFx(() -> {
+      stage().fireEvent(new WindowEvent(stage(), WindowEvent.WINDOW_CLOSE_REQUEST));
+      return null;
+    });
     await("the question", () -> isThere("window-question"));
   }
 
@@ -207,11 +205,10 @@ class ClassByClicksTest extends ClassConsoleTest {
     try (ClassServer server =
         ClassServer.open(InetAddress.getLoopbackAddress(), 0, folder.resolve("classes"))) {
       Roster roster = server.roster();
-      onFx(
-          () -> {
-            ((TextField) find("class-join-line")).setText(server.line().command());
-            return null;
-          });
+      onFx(() -> {
+        ((TextField) find("class-join-line")).setText(server.line().command());
+        return null;
+      });
       click("class-join");
       await("the missing name", () -> textOf("class-join-note").startsWith("Enter your name"));
       click("class-join-name");

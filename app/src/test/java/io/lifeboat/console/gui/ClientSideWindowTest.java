@@ -32,14 +32,13 @@ class ClientSideWindowTest extends GuiTest {
                 .withTolerance(level)
                 .withPolicy(BuiltInPolicies.source("conservative", PolicyLanguage.LUA)));
     List<Fact> healedBetweenNodes = new CopyOnWriteArrayList<>();
-    cluster.subscribe(
-        record -> {
-          if (record.fact() instanceof Fact.LinkHealed f
-              && !f.from().isClient()
-              && !f.to().isClient()) {
-            healedBetweenNodes.add(f);
-          }
-        });
+    cluster.subscribe(record -> {
+      if (record.fact() instanceof Fact.LinkHealed f
+          && !f.from().isClient()
+          && !f.to().isClient()) {
+        healedBetweenNodes.add(f);
+      }
+    });
     open(cluster, 1_280, 640);
     await("a leader", () -> state().service().leaderReady());
     click("show-data");
@@ -78,11 +77,10 @@ class ClientSideWindowTest extends GuiTest {
   }
 
   private void moveTo(int place) throws Exception {
-    onFx(
-        () -> {
-          ((ChoiceBox<?>) find("client-side")).getSelectionModel().select(place);
-          return null;
-        });
+    onFx(() -> {
+      ((ChoiceBox<?>) find("client-side")).getSelectionModel().select(place);
+      return null;
+    });
     await(
         "the move",
         () ->

@@ -126,11 +126,10 @@ class ClientsTabTest extends GuiTest {
     awaitFrames();
     assertThat(onFx(this::hasScrollBar)).isFalse();
 
-    onFx(
-        () -> {
-          ((Region) find("clients")).setMaxHeight(66);
-          return null;
-        });
+    onFx(() -> {
+      ((Region) find("clients")).setMaxHeight(66);
+      return null;
+    });
 
     await("a scroll bar", this::hasScrollBar);
     assertNothingIsCut("clients-low");
@@ -153,11 +152,10 @@ class ClientsTabTest extends GuiTest {
   @ParameterizedTest
   @ValueSource(strings = {"dock", "bottom-right"})
   void savedTrendsOpenClients(String deck) throws Exception {
-    onFx(
-        () -> {
-          console().window().layout().selectPanels(Map.of(deck, "trends"));
-          return null;
-        });
+    onFx(() -> {
+      console().window().layout().selectPanels(Map.of(deck, "trends"));
+      return null;
+    });
     assertThat(console().window().layout().selectedPanels()).containsEntry("dock", "clients");
   }
 
@@ -169,11 +167,10 @@ class ClientsTabTest extends GuiTest {
     load(4, ClientSamples.TROUBLED);
     await("the losses", () -> textOf("clients-missed").equals("300"));
 
-    onFx(
-        () -> {
-          console().display().overrideShownState(earlier);
-          return null;
-        });
+    onFx(() -> {
+      console().display().overrideShownState(earlier);
+      return null;
+    });
 
     await("no losses", () -> textOf("clients-missed").equals("0"));
     assertThat(find("clients-chart").getAccessibleText()).doesNotContain("not sent");
@@ -190,11 +187,10 @@ class ClientsTabTest extends GuiTest {
             """
             {"title": "One", "parts": [{"say": "One part.", "figure": "unserved", "lesson": "Wait."}]}
             """);
-    onFx(
-        () -> {
-          console().window().startDemo(demo.from(1), _ -> {}, _ -> {});
-          return null;
-        });
+    onFx(() -> {
+      console().window().startDemo(demo.from(1), _ -> {}, _ -> {});
+      return null;
+    });
     await("its part", () -> textOf("caption-title").equals("One part."));
     cluster.tell(new Fact.ServiceUnavailable(micros.get()));
     cluster.submit(new NemesisCommand.KillNode(NodeId.of(1), 0));

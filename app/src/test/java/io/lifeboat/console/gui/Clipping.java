@@ -47,24 +47,23 @@ final class Clipping {
     }
     List<String> found = new ArrayList<>();
     shownIn(scene.getRoot())
-        .forEach(
-            node -> {
-              if (node instanceof Text drawn
-                  && drawn.getParent() instanceof Labeled label
-                  && drawn.getStyleClass().contains("text")
-                  && label.getText() != null
-                  && !label.getText().isBlank()
-                  && !GuiTest.isInACell(label)) {
-                String name = nameOf(label) + " “" + label.getText() + "”";
-                if (isCut(label, drawn)) {
-                  found.add(name + " is cut to “" + drawn.getText() + "”");
-                } else if (hidesLine(drawn)) {
-                  found.add(name + " hides a line");
-                } else if (isBeyondAnEdge(label, drawn)) {
-                  found.add(name + " lies beyond an edge");
-                }
-              }
-            });
+        .forEach(node -> {
+          if (node instanceof Text drawn
+              && drawn.getParent() instanceof Labeled label
+              && drawn.getStyleClass().contains("text")
+              && label.getText() != null
+              && !label.getText().isBlank()
+              && !GuiTest.isInACell(label)) {
+            String name = nameOf(label) + " “" + label.getText() + "”";
+            if (isCut(label, drawn)) {
+              found.add(name + " is cut to “" + drawn.getText() + "”");
+            } else if (hidesLine(drawn)) {
+              found.add(name + " hides a line");
+            } else if (isBeyondAnEdge(label, drawn)) {
+              found.add(name + " lies beyond an edge");
+            }
+          }
+        });
     return found;
   }
 

@@ -26,11 +26,10 @@ class ComparisonPanelTest extends GuiTest {
   }
 
   private void seed(String seed) throws Exception {
-    onFx(
-        () -> {
-          ((TextField) find("compare-seed")).setText(seed);
-          return null;
-        });
+    onFx(() -> {
+      ((TextField) find("compare-seed")).setText(seed);
+      return null;
+    });
   }
 
   @Test
@@ -117,11 +116,10 @@ class ComparisonPanelTest extends GuiTest {
               0L);
         };
     openPanel();
-    onFx(
-        () -> {
-          ((ComparisonPanel) find("comparison")).compareAlgorithms();
-          return null;
-        });
+    onFx(() -> {
+      ((ComparisonPanel) find("comparison")).compareAlgorithms();
+      return null;
+    });
     await(
         "both rings",
         () ->

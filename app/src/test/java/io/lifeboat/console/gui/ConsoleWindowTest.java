@@ -206,13 +206,12 @@ class ConsoleWindowTest extends GuiTest {
     click("detach-page");
 
     Scene apart =
-        onFx(
-            () ->
-                Window.getWindows().stream()
-                    .filter(window -> window instanceof Stage && !window.equals(stage()))
-                    .findFirst()
-                    .orElseThrow()
-                    .getScene());
+        onFx(() ->
+            Window.getWindows().stream()
+                .filter(window -> window instanceof Stage && !window.equals(stage()))
+                .findFirst()
+                .orElseThrow()
+                .getScene());
     awaitFrames();
     assertThat(onFx(apart::getFocusOwner)).isSameAs(apart.getRoot());
   }
@@ -227,22 +226,21 @@ class ConsoleWindowTest extends GuiTest {
     type("1");
     assertThat(typedInPalette()).doesNotContain("1");
     compose("", "停");
-    onFx(
-        () -> {
-          Node field = find("palette-field");
-          javafx.event.Event.fireEvent(
-              field,
-              new javafx.scene.input.KeyEvent(
-                  javafx.scene.input.KeyEvent.KEY_TYPED,
-                  "1",
-                  "1",
-                  KeyCode.UNDEFINED,
-                  false,
-                  false,
-                  false,
-                  false));
-          return null;
-        });
+    onFx(() -> {
+      Node field = find("palette-field");
+      javafx.event.Event.fireEvent(
+          field,
+          new javafx.scene.input.KeyEvent(
+              javafx.scene.input.KeyEvent.KEY_TYPED,
+              "1",
+              "1",
+              KeyCode.UNDEFINED,
+              false,
+              false,
+              false,
+              false));
+      return null;
+    });
     assertThat(typedInPalette()).isEqualTo("停");
     type("2");
     assertThat(typedInPalette()).isEqualTo("停2");
@@ -255,32 +253,30 @@ class ConsoleWindowTest extends GuiTest {
 
   /** What an input method reports: text that is still composed, or text that is committed. */
   private void compose(String composed, String committed) throws Exception {
-    onFx(
-        () -> {
-          Node field = find("palette-field");
-          javafx.event.Event.fireEvent(
-              field,
-              new javafx.scene.input.InputMethodEvent(
-                  javafx.scene.input.InputMethodEvent.INPUT_METHOD_TEXT_CHANGED,
-                  composed.isEmpty()
-                      ? java.util.List.of()
-                      : java.util.List.of(
-                          new javafx.scene.input.InputMethodTextRun(
-                              composed, javafx.scene.input.InputMethodHighlight.UNSELECTED_RAW)),
-                  committed,
-                  0));
-          return null;
-        });
+    onFx(() -> {
+      Node field = find("palette-field");
+      javafx.event.Event.fireEvent(
+          field,
+          new javafx.scene.input.InputMethodEvent(
+              javafx.scene.input.InputMethodEvent.INPUT_METHOD_TEXT_CHANGED,
+              composed.isEmpty()
+                  ? java.util.List.of()
+                  : java.util.List.of(
+                      new javafx.scene.input.InputMethodTextRun(
+                          composed, javafx.scene.input.InputMethodHighlight.UNSELECTED_RAW)),
+              committed,
+              0));
+      return null;
+    });
   }
 
   @Test
   void onlyClickDigitOrEnterSelectsNode() throws Exception {
     press(KeyCode.DIGIT3);
-    onFx(
-        () -> {
-          find("node-n1").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find("node-n1").requestFocus();
+      return null;
+    });
     awaitFrames();
     assertThat(console().display().selected()).isEqualTo(NodeId.of(3));
     press(KeyCode.ENTER);
@@ -348,21 +344,19 @@ class ConsoleWindowTest extends GuiTest {
     click("occurrence-filter");
     type(console().i18n().text(killed.title()));
     await("its row", () -> rows().size() == 1);
-    onFx(
-        () -> {
-          ((ListView<?>) find("occurrence-list")).getSelectionModel().selectFirst();
-          return null;
-        });
+    onFx(() -> {
+      ((ListView<?>) find("occurrence-list")).getSelectionModel().selectFirst();
+      return null;
+    });
 
     await("the explanation", () -> isThere("detail-explanation"));
     shot("event-detail");
     assertThat(
-            onFx(
-                () ->
-                    Clipping.shownIn(find("occurrence-detail"))
-                        .filter(Label.class::isInstance)
-                        .map(label -> ((Label) label).getText())
-                        .toList()))
+            onFx(() ->
+                Clipping.shownIn(find("occurrence-detail"))
+                    .filter(Label.class::isInstance)
+                    .map(label -> ((Label) label).getText())
+                    .toList()))
         .contains("What led to it")
         .filteredOn(line -> line.endsWith(request))
         .hasSize(1);
@@ -400,12 +394,11 @@ class ConsoleWindowTest extends GuiTest {
 
   @Test
   void shortcutsResizeTextAndControlsFitSmallestWindow() throws Exception {
-    onFx(
-        () -> {
-          stage().setWidth(1000);
-          stage().setHeight(700);
-          return null;
-        });
+    onFx(() -> {
+      stage().setWidth(1000);
+      stage().setHeight(700);
+      return null;
+    });
     await("the small window", () -> stage().getScene().getWidth() <= 1000);
     for (String id :
         new String[] {
@@ -470,13 +463,12 @@ class ConsoleWindowTest extends GuiTest {
     awaitFrames();
     int folded = onFx(() -> rows().size());
     assertThat(folded).isLessThan(state().events().size() / 2);
-    onFx(
-        () -> {
-          ListView<?> list = (ListView<?>) find("occurrence-list");
-          list.requestFocus();
-          list.getSelectionModel().selectLast();
-          return null;
-        });
+    onFx(() -> {
+      ListView<?> list = (ListView<?>) find("occurrence-list");
+      list.requestFocus();
+      list.getSelectionModel().selectLast();
+      return null;
+    });
     press(KeyCode.ENTER);
     await("its events", () -> rows().size() > folded);
     press(KeyCode.ENTER);
@@ -568,11 +560,10 @@ class ConsoleWindowTest extends GuiTest {
 
   private void perform(String id, AccessibleAction action) throws Exception {
     await(id, () -> isThere(id));
-    onFx(
-        () -> {
-          find(id).executeAccessibleAction(action);
-          return null;
-        });
+    onFx(() -> {
+      find(id).executeAccessibleAction(action);
+      return null;
+    });
   }
 
   private java.util.List<?> rows() {
@@ -585,48 +576,41 @@ class ConsoleWindowTest extends GuiTest {
     openByPalette("Hosts");
     click("detach-page");
 
-    onFx(
-        () -> {
-          Event.fireEvent(
-              find("hosts"),
-              new KeyEvent(
-                  KeyEvent.KEY_TYPED, "4", "", KeyCode.UNDEFINED, false, false, false, false));
-          return null;
-        });
+    onFx(() -> {
+      Event.fireEvent(
+          find("hosts"),
+          new KeyEvent(KeyEvent.KEY_TYPED, "4", "", KeyCode.UNDEFINED, false, false, false, false));
+      return null;
+    });
     assertThat(onFx(() -> console().display().selected())).isEqualTo(NodeId.of(4));
   }
 
   @Test
   void opensPanelsSavedByOlderVersion() throws Exception {
-    onFx(
-        () -> {
-          console()
-              .window()
-              .layout()
-              .selectPanels(
-                  Map.of(
-                      "centre",
-                      "links",
-                      "bottom-left",
-                      "trends",
-                      "bottom-right",
-                      "safety",
-                      "more-centre",
-                      "shown"));
-          return null;
-        });
+    onFx(() -> {
+      console()
+          .window()
+          .layout()
+          .selectPanels(
+              Map.of(
+                  "centre",
+                  "links",
+                  "bottom-left",
+                  "trends",
+                  "bottom-right",
+                  "safety",
+                  "more-centre",
+                  "shown"));
+      return null;
+    });
     assertThat(console().window().layout().selectedPanels())
         .containsEntry("centre", "cluster")
         .containsEntry("dock", "links");
 
-    onFx(
-        () -> {
-          console()
-              .window()
-              .layout()
-              .selectPanels(Map.of("centre", "data", "bottom-right", "safety"));
-          return null;
-        });
+    onFx(() -> {
+      console().window().layout().selectPanels(Map.of("centre", "data", "bottom-right", "safety"));
+      return null;
+    });
     assertThat(console().window().layout().selectedPanels())
         .containsEntry("centre", "data")
         .containsEntry("dock", "safety");

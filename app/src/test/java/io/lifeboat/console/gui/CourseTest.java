@@ -87,20 +87,18 @@ class CourseTest extends GuiTest {
         },
         width,
         height);
-    onFx(
-        () -> {
-          Themes.apply(stage().getScene(), theme, 1);
-          return null;
-        });
+    onFx(() -> {
+      Themes.apply(stage().getScene(), theme, 1);
+      return null;
+    });
     await("the course", () -> isThere("chapter-1-more"));
   }
 
   private void switchTo(Language language) throws Exception {
-    onFx(
-        () -> {
-          i18n.languageProperty().set(language);
-          return null;
-        });
+    onFx(() -> {
+      i18n.languageProperty().set(language);
+      return null;
+    });
   }
 
   private void tabTo(String id) throws Exception {

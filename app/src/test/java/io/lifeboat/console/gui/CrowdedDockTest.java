@@ -111,12 +111,11 @@ class CrowdedDockTest extends GuiTest {
   void eventsKeepWholeRowsWhileScrolledAndResized() throws Exception {
     openAfterTurmoil(9, "occurrences");
     assertThat(
-            onFx(
-                () ->
-                    Clipping.shownIn(find("occurrences").lookup(".event-legend"))
-                        .filter(Label.class::isInstance)
-                        .map(label -> ((Label) label).getText())
-                        .toList()))
+            onFx(() ->
+                Clipping.shownIn(find("occurrences").lookup(".event-legend"))
+                    .filter(Label.class::isInstance)
+                    .map(label -> ((Label) label).getText())
+                    .toList()))
         .containsExactly("▲", "Problem", "◆", "Notice");
     click("occurrence-filter");
     type("n2");

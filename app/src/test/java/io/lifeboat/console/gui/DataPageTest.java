@@ -167,13 +167,12 @@ class DataPageTest extends GuiTest {
     await("the file", () -> isThere("part-n1-seals"));
     awaitFrames();
     assertThat(
-            onFx(
-                () -> {
-                  Label file = (Label) find("part-n1-seals");
-                  assertThat(Clipping.in(stage().getScene())).isEmpty();
-                  file.getChildrenUnmodifiable().getLast().setClip(new Rectangle(100, 1));
-                  return Clipping.in(stage().getScene());
-                }))
+            onFx(() -> {
+              Label file = (Label) find("part-n1-seals");
+              assertThat(Clipping.in(stage().getScene())).isEmpty();
+              file.getChildrenUnmodifiable().getLast().setClip(new Rectangle(100, 1));
+              return Clipping.in(stage().getScene());
+            }))
         .anyMatch(line -> line.endsWith("hides a line"));
   }
 
@@ -197,11 +196,10 @@ class DataPageTest extends GuiTest {
     WindowLayout layout = console().window().layout();
     for (var name : Map.of("detection", "replicas", "logs", "log").entrySet()) {
       click("show-cluster");
-      onFx(
-          () -> {
-            layout.selectPanels(Map.of("centre", name.getKey()));
-            return null;
-          });
+      onFx(() -> {
+        layout.selectPanels(Map.of("centre", name.getKey()));
+        return null;
+      });
       assertThat(onFx(layout::selectedPanels))
           .containsEntry("centre", "data")
           .containsEntry("data", name.getValue());

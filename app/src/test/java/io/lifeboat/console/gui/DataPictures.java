@@ -68,13 +68,12 @@ class DataPictures extends GuiTest {
         () -> state().service().leader() != null && state().service().term() > term);
     press(KeyCode.SHORTCUT, KeyCode.P);
     for (String tab : List.of("log", "files")) {
-      onFx(
-          () -> {
-            stage().setFullScreen(false);
-            console().window().layout().selectPanels(Map.of("centre", tab));
-            ((PresentationHost) find("console")).stage().setRight(null);
-            return null;
-          });
+      onFx(() -> {
+        stage().setFullScreen(false);
+        console().window().layout().selectPanels(Map.of("centre", tab));
+        ((PresentationHost) find("console")).stage().setRight(null);
+        return null;
+      });
       shot("data-" + engine + "-stage-" + tab);
     }
   }

@@ -43,11 +43,10 @@ class DegradationTest extends GuiTest {
 
   /** Chooses by place, from 0. */
   private void choose(String box, int place) throws Exception {
-    onFx(
-        () -> {
-          ((ChoiceBox<?>) find(box)).getSelectionModel().select(place);
-          return null;
-        });
+    onFx(() -> {
+      ((ChoiceBox<?>) find(box)).getSelectionModel().select(place);
+      return null;
+    });
   }
 
   private void policyTurns(DegradeSwitch degradeSwitch, boolean on) {
@@ -161,10 +160,9 @@ class DegradationTest extends GuiTest {
         "asked",
         () ->
             cluster.asked().stream()
-                .anyMatch(
-                    each ->
-                        each instanceof SetWorkload set
-                            && set.settings().classes().equals(RequestMix.SHOP)));
+                .anyMatch(each ->
+                    each instanceof SetWorkload set
+                        && set.settings().classes().equals(RequestMix.SHOP)));
     cluster.tell(new Fact.WorkloadChanged(state().workload().withMix(RequestMix.SHOP)));
     await("its shares", () -> textOf("workload-shares").startsWith("Writes are checkouts."));
     await(
@@ -213,11 +211,10 @@ class DegradationTest extends GuiTest {
 
     click("show-cluster");
     click("events-page-decisions");
-    onFx(
-        () -> {
-          console().window().openEvent(state().degradation().trace().getLast().sequence());
-          return null;
-        });
+    onFx(() -> {
+      console().window().openEvent(state().degradation().trace().getLast().sequence());
+      return null;
+    });
     await(
         "its reason", () -> textOf("detail-explanation").equals("Clients cannot reach a quorum."));
     assertThat(onFx(() -> ((Labeled) find("occurrence-detail").lookup(".detail-title")).getText()))
@@ -238,11 +235,10 @@ class DegradationTest extends GuiTest {
   void formerPageOfPoliciesLeadsToItsTab() throws Exception {
     click("show-cluster");
 
-    onFx(
-        () -> {
-          console().window().layout().selectPanels(Map.of("centre", "policies"));
-          return null;
-        });
+    onFx(() -> {
+      console().window().layout().selectPanels(Map.of("centre", "policies"));
+      return null;
+    });
 
     await(
         "the editor and its effect",

@@ -180,11 +180,10 @@ class DrillByClicksTest extends GuiTest {
     openConsole();
     click("show-drills");
     openDrill("move-a-node");
-    onFx(
-        () -> {
-          ((TextField) find("drill-seed")).setText("9"); // n2 is behind
-          return null;
-        });
+    onFx(() -> {
+      ((TextField) find("drill-seed")).setText("9"); // n2 is behind
+      return null;
+    });
     reveal("drill-start-move-a-node");
     click("drill-start-move-a-node");
     until("the briefing", () -> isThere("drill-begin"));
@@ -231,11 +230,10 @@ class DrillByClicksTest extends GuiTest {
     click("show-policies");
     click("policy-page-versions");
     until("both versions", () -> ((ListView<?>) find("versions")).getItems().size() == 2);
-    onFx(
-        () -> {
-          ((ListView<?>) find("versions")).getSelectionModel().selectLast();
-          return null;
-        });
+    onFx(() -> {
+      ((ListView<?>) find("versions")).getSelectionModel().selectLast();
+      return null;
+    });
     awaitFrames();
     shot("new-policy-versions");
     click("version-roll-back");
@@ -260,11 +258,10 @@ class DrillByClicksTest extends GuiTest {
     openConsole();
     click("show-drills");
     teach("drill-with-seed");
-    onFx(
-        () -> {
-          ((TextField) find("drill-seed")).setText(String.valueOf(seed));
-          return null;
-        });
+    onFx(() -> {
+      ((TextField) find("drill-seed")).setText(String.valueOf(seed));
+      return null;
+    });
     click("drill-on-call-start");
     until("the briefing", () -> isThere("drill-begin"));
     assertThat(textOf("drill-title")).isEqualTo("On call");

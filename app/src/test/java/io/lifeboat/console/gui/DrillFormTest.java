@@ -132,12 +132,11 @@ class DrillFormTest extends GuiTest {
   @Test
   void keepsEntriesAcrossLanguagesAndJson() throws Exception {
     replace("form-title", "夜班");
-    onFx(
-        () -> {
-          i18n.languageProperty().set(Language.CHINESE);
-          pane.show();
-          return null;
-        });
+    onFx(() -> {
+      i18n.languageProperty().set(Language.CHINESE);
+      pane.show();
+      return null;
+    });
     awaitFrames();
     assertThat(valueOf("form-story")).isEqualTo("留意集群。");
     click("form-json");
@@ -175,11 +174,10 @@ class DrillFormTest extends GuiTest {
   }
 
   private void edit(String text) throws Exception {
-    onFx(
-        () -> {
-          pane.editor().edit(text);
-          return null;
-        });
+    onFx(() -> {
+      pane.editor().edit(text);
+      return null;
+    });
   }
 
   @Test
@@ -196,11 +194,10 @@ class DrillFormTest extends GuiTest {
 
   @Test
   void hugePasteIsCutOffAndRefused() throws Exception {
-    onFx(
-        () -> {
-          ((TextInputControl) find("form-title")).replaceSelection("x".repeat(100_000));
-          return null;
-        });
+    onFx(() -> {
+      ((TextInputControl) find("form-title")).replaceSelection("x".repeat(100_000));
+      return null;
+    });
     assertThat(valueOf("form-title")).hasSize(20_000);
     assertThat(textOf("form-title-mistake")).isEqualTo("Shorten this to at most 2000 characters.");
   }

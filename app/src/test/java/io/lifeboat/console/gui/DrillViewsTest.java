@@ -231,13 +231,12 @@ class DrillViewsTest extends GuiTest {
   private void choose(MalfunctionKind kind) throws Exception {
     focus("drill-kind");
     press(KeyCode.DOWN);
-    onFx(
-        () -> {
-          ListView<MalfunctionKind> list = openKinds().orElseThrow();
-          list.getItems().setAll(List.of(kind));
-          list.getSelectionModel().selectFirst();
-          return null;
-        });
+    onFx(() -> {
+      ListView<MalfunctionKind> list = openKinds().orElseThrow();
+      list.getItems().setAll(List.of(kind));
+      list.getSelectionModel().selectFirst();
+      return null;
+    });
     press(KeyCode.ENTER);
     assertThat(typedKind()).isEqualTo(i18n.text(kind.label()));
   }
@@ -305,11 +304,10 @@ class DrillViewsTest extends GuiTest {
     openPane(420, 800);
     begin();
     breakIt();
-    onFx(
-        () -> {
-          i18n.languageProperty().set(Language.CHINESE);
-          return null;
-        });
+    onFx(() -> {
+      i18n.languageProperty().set(Language.CHINESE);
+      return null;
+    });
     focus("drill-kind");
 
     type("节点宕机");
@@ -328,15 +326,14 @@ class DrillViewsTest extends GuiTest {
   }
 
   private List<String> selectedAfterRingClicks(int... nodes) throws Exception {
-    return onFx(
-        () -> {
-          for (int node : nodes) {
-            ((DrillPanel) find("drill")).selectNode(NodeId.of(node));
-          }
-          return Stream.of("n1", "n2", "n3")
-              .filter(node -> ((ToggleButton) find("drill-node-" + node)).isSelected())
-              .toList();
-        });
+    return onFx(() -> {
+      for (int node : nodes) {
+        ((DrillPanel) find("drill")).selectNode(NodeId.of(node));
+      }
+      return Stream.of("n1", "n2", "n3")
+          .filter(node -> ((ToggleButton) find("drill-node-" + node)).isSelected())
+          .toList();
+    });
   }
 
   @Test
@@ -443,11 +440,10 @@ class DrillViewsTest extends GuiTest {
   @Test
   void showsDrillInChinese() throws Exception {
     openPane(900, 800);
-    onFx(
-        () -> {
-          i18n.languageProperty().set(Language.CHINESE);
-          return null;
-        });
+    onFx(() -> {
+      i18n.languageProperty().set(Language.CHINESE);
+      return null;
+    });
     begin();
     assertThat(textOf("drill-title")).isEqualTo("处理第一个告警");
     breakIt();
@@ -472,11 +468,10 @@ class DrillViewsTest extends GuiTest {
       click("drill-discard-cancel");
       assertThat(onFx(() -> pane.editor().text())).isEqualTo("x" + opened);
     }
-    onFx(
-        () -> {
-          pane.editDraft(opened);
-          return null;
-        });
+    onFx(() -> {
+      pane.editDraft(opened);
+      return null;
+    });
     until("the question", () -> isThere("drill-discard-question"));
     click("drill-discard-cancel");
     click("drill-open");
@@ -493,27 +488,24 @@ class DrillViewsTest extends GuiTest {
     click("drill-open");
     until("no mistake", () -> textOf("drill-verdict").equals("No errors."));
     String text = onFx(() -> pane.editor().text());
-    onFx(
-        () -> {
-          pane.editor().edit(text.replace("\"basic\"", "\"easy\""));
-          return null;
-        });
+    onFx(() -> {
+      pane.editor().edit(text.replace("\"basic\"", "\"easy\""));
+      return null;
+    });
     until("the mistake", () -> textOf("drill-verdict").startsWith("Line 3, column 12: "));
     until("its mark", () -> isThere("drill-mistake-in-3"));
     assertThat(find("drill-save").isDisabled()).isTrue();
-    onFx(
-        () -> {
-          ((Hyperlink) find("drill-verdict")).fire();
-          return null;
-        });
+    onFx(() -> {
+      ((Hyperlink) find("drill-verdict")).fire();
+      return null;
+    });
     type("x");
     until(
         "what is typed is where the mistake is", () -> pane.editor().text().contains("x\"easy\""));
-    onFx(
-        () -> {
-          pane.editor().edit(text.replace("\"the-leader-dies\"", "\"mine\""));
-          return null;
-        });
+    onFx(() -> {
+      pane.editor().edit(text.replace("\"the-leader-dies\"", "\"mine\""));
+      return null;
+    });
     click("drill-new");
     until("the question", () -> isThere("drill-discard-question"));
     click("drill-save");

@@ -47,11 +47,10 @@ class FailoverTest extends GuiTest {
   }
 
   private void openLast() throws Exception {
-    onFx(
-        () -> {
-          find("occurrence-list").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find("occurrence-list").requestFocus();
+      return null;
+    });
     press(KeyCode.END);
     await("its explanation", () -> isThere("detail-explanation"));
   }
@@ -115,11 +114,10 @@ class FailoverTest extends GuiTest {
     click("events-page-all");
     click("show-clients");
 
-    onFx(
-        () -> {
-          console().window().open(name);
-          return null;
-        });
+    onFx(() -> {
+      console().window().open(name);
+      return null;
+    });
 
     await("the filter", () -> isThere(filter) && ((ToggleButton) find(filter)).isSelected());
   }
@@ -129,14 +127,13 @@ class FailoverTest extends GuiTest {
     click("events-page-all");
     click("show-clients");
 
-    onFx(
-        () -> {
-          console()
-              .window()
-              .layout()
-              .selectPanels(Map.of("dock", "failovers", "degradation", "details"));
-          return null;
-        });
+    onFx(() -> {
+      console()
+          .window()
+          .layout()
+          .selectPanels(Map.of("dock", "failovers", "degradation", "details"));
+      return null;
+    });
 
     await("the failovers", () -> isThere("failover-spread"));
     click("show-degradation");

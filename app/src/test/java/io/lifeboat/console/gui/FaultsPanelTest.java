@@ -321,11 +321,10 @@ class FaultsPanelTest extends GuiTest {
     await(
         "its fields",
         () -> textOf("fault-type").startsWith("Fault: Isolate") && isThere("target-n4"));
-    onFx(
-        () -> {
-          find("target-n4").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find("target-n4").requestFocus();
+      return null;
+    });
     press(KeyCode.SPACE);
     await("the button", () -> textOf("inject").equals("Isolate n4"));
     for (int i = 0; i < 12 && !find("inject").isFocused(); i++) {
@@ -348,11 +347,10 @@ class FaultsPanelTest extends GuiTest {
   private void choose(String id, String name) {
     await("a choice " + id, () -> isThere(id));
     try {
-      onFx(
-          () -> {
-            select((ChoiceBox<?>) find(id), name);
-            return null;
-          });
+      onFx(() -> {
+        select((ChoiceBox<?>) find(id), name);
+        return null;
+      });
     } catch (Exception e) {
       throw new AssertionError(name + " in " + id, e);
     }

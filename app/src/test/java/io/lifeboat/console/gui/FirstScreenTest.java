@@ -105,12 +105,11 @@ class FirstScreenTest extends GuiTest {
 
   private static long controlsIn(Node part) {
     return Clipping.shownIn(part)
-        .filter(
-            node ->
-                node instanceof ButtonBase
-                    || node instanceof ComboBoxBase<?>
-                    || node instanceof TextInputControl
-                    || "details".equals(node.getId()))
+        .filter(node ->
+            node instanceof ButtonBase
+                || node instanceof ComboBoxBase<?>
+                || node instanceof TextInputControl
+                || "details".equals(node.getId()))
         .count();
   }
 

@@ -55,22 +55,20 @@ class FixedPlacesTest extends GuiTest {
   /** Every button and node of the current page. Rows of lists come and go. */
   private Map<String, Place> places() throws Exception {
     awaitFrames();
-    return onFx(
-        () -> {
-          Map<String, Place> all = new TreeMap<>();
-          for (Node node : stage().getScene().getRoot().lookupAll("*")) {
-            boolean counts =
-                node instanceof ButtonBase || node.getStyleClass().contains("node-card");
-            if (counts && node.getId() != null && isShown(node) && !isInACell(node)) {
-              all.put(
-                  node.getId(),
-                  new Place(
-                      node.localToScreen(0, 0),
-                      node instanceof Labeled button ? button.getText() : ""));
-            }
-          }
-          return all;
-        });
+    return onFx(() -> {
+      Map<String, Place> all = new TreeMap<>();
+      for (Node node : stage().getScene().getRoot().lookupAll("*")) {
+        boolean counts = node instanceof ButtonBase || node.getStyleClass().contains("node-card");
+        if (counts && node.getId() != null && isShown(node) && !isInACell(node)) {
+          all.put(
+              node.getId(),
+              new Place(
+                  node.localToScreen(0, 0),
+                  node instanceof Labeled button ? button.getText() : ""));
+        }
+      }
+      return all;
+    });
   }
 
   private Map<String, Map<String, Place>> placesOfAllPages() throws Exception {
@@ -89,10 +87,9 @@ class FixedPlacesTest extends GuiTest {
   private static List<String> changes(Map<String, Place> before, Map<String, Place> now) {
     return before.keySet().stream()
         .filter(now::containsKey)
-        .filter(
-            id ->
-                before.get(id).at.distance(now.get(id).at) > ROUNDING
-                    || !Objects.equals(before.get(id).verb, now.get(id).verb))
+        .filter(id ->
+            before.get(id).at.distance(now.get(id).at) > ROUNDING
+                || !Objects.equals(before.get(id).verb, now.get(id).verb))
         .map(id -> id + " " + before.get(id) + " -> " + now.get(id))
         .toList();
   }
@@ -100,10 +97,8 @@ class FixedPlacesTest extends GuiTest {
   private List<String> changesOnAllPages(Map<String, Map<String, Place>> before) throws Exception {
     Map<String, Map<String, Place>> now = placesOfAllPages();
     return PAGES.stream()
-        .flatMap(
-            page ->
-                changes(before.get(page), now.get(page)).stream()
-                    .map(change -> page + ": " + change))
+        .flatMap(page ->
+            changes(before.get(page), now.get(page)).stream().map(change -> page + ": " + change))
         .toList();
   }
 
@@ -143,11 +138,10 @@ class FixedPlacesTest extends GuiTest {
   void detectsMovedControl() throws Exception {
     openWindow(1440, 900);
     Map<String, Place> before = places();
-    onFx(
-        () -> {
-          find("heal-all").setTranslateX(-48);
-          return null;
-        });
+    onFx(() -> {
+      find("heal-all").setTranslateX(-48);
+      return null;
+    });
     assertThat(changes(before, places())).singleElement().asString().startsWith("heal-all");
   }
 }

@@ -116,34 +116,33 @@ abstract class GuiTest {
             .withView(
                 !isNewcomer, isNewcomer ? Set.of() : Set.of("class", "recordings", "comparison"))
             .withSelectedTab("dock", firstStart ? "clients" : "occurrences");
-    onFx(
-        () -> {
-          root =
-              new CompositionRoot(
-                  new CompositionRoot.Run(
-                      cluster,
-                      cluster instanceof ScriptedCluster
-                          ? ScriptedStore.of(cluster)
-                          : ConsoleStores.of(cluster),
-                      recording),
-                  setup,
-                  new CompositionRoot.Environment(
-                      (code, headline, detail, after) -> said.add(code + " " + headline),
-                      files,
-                      folder.resolve("policies.json"),
-                      runner),
-                  preferences);
-          stage = new Stage();
-          root.open(stage, preferences, () -> said.add("quit"));
-          if (!isNewcomer && !firstStart && !isInDrill()) {
-            root.window().open(SideTabs.NODE);
-          }
-          stage.setX(0);
-          stage.setY(0);
-          stage.setWidth(width);
-          stage.setHeight(height);
-          return null;
-        });
+    onFx(() -> {
+      root =
+          new CompositionRoot(
+              new CompositionRoot.Run(
+                  cluster,
+                  cluster instanceof ScriptedCluster
+                      ? ScriptedStore.of(cluster)
+                      : ConsoleStores.of(cluster),
+                  recording),
+              setup,
+              new CompositionRoot.Environment(
+                  (code, headline, detail, after) -> said.add(code + " " + headline),
+                  files,
+                  folder.resolve("policies.json"),
+                  runner),
+              preferences);
+      stage = new Stage();
+      root.open(stage, preferences, () -> said.add("quit"));
+      if (!isNewcomer && !firstStart && !isInDrill()) {
+        root.window().open(SideTabs.NODE);
+      }
+      stage.setX(0);
+      stage.setY(0);
+      stage.setWidth(width);
+      stage.setHeight(height);
+      return null;
+    });
     robot.interact(() -> {});
   }
 
@@ -154,18 +153,17 @@ abstract class GuiTest {
   /** Opens a part of the window alone, as in a window of its own. */
   void openAlone(Callable<? extends Parent> part, int width, int height) throws Exception {
     FxToolkit.registerPrimaryStage();
-    onFx(
-        () -> {
-          Fonts.load();
-          stage = new Stage();
-          Scene scene = new Scene(new StackPane(part.call()), width, height);
-          Themes.apply(scene, io.lifeboat.console.ui.kit.theme.Theme.LIGHT, 1);
-          stage.setScene(scene);
-          stage.setX(0);
-          stage.setY(0);
-          stage.show();
-          return null;
-        });
+    onFx(() -> {
+      Fonts.load();
+      stage = new Stage();
+      Scene scene = new Scene(new StackPane(part.call()), width, height);
+      Themes.apply(scene, io.lifeboat.console.ui.kit.theme.Theme.LIGHT, 1);
+      stage.setScene(scene);
+      stage.setX(0);
+      stage.setY(0);
+      stage.show();
+      return null;
+    });
     robot.interact(() -> {});
   }
 
@@ -178,46 +176,43 @@ abstract class GuiTest {
   @BeforeEach
   void closeLeftWindows() throws Exception {
     FxToolkit.registerPrimaryStage();
-    onFx(
-        () -> {
-          List.copyOf(Window.getWindows()).forEach(Window::hide);
-          if (styleKeeper == null) {
-            Fonts.load();
-            styleKeeper = new Scene(new Pane());
-            Themes.apply(styleKeeper, io.lifeboat.console.ui.kit.theme.Theme.LIGHT, 1);
-            styleKeeper.getRoot().applyCss();
-          }
-          return null;
-        });
+    onFx(() -> {
+      List.copyOf(Window.getWindows()).forEach(Window::hide);
+      if (styleKeeper == null) {
+        Fonts.load();
+        styleKeeper = new Scene(new Pane());
+        Themes.apply(styleKeeper, io.lifeboat.console.ui.kit.theme.Theme.LIGHT, 1);
+        styleKeeper.getRoot().applyCss();
+      }
+      return null;
+    });
   }
 
   @AfterEach
   void closeWindow() throws Exception {
     if (root == null && stage != null) {
-      onFx(
-          () -> {
-            end(stage);
-            return null;
-          });
+      onFx(() -> {
+        end(stage);
+        return null;
+      });
     }
     if (root != null) {
       CompletableFuture<Void> done = new CompletableFuture<>();
-      onFx(
-          () -> {
-            root.close(
-                stage,
-                Preferences.defaults(Locale.ENGLISH),
-                kept -> {
-                  shownCluster.close();
-                  root.store().close();
-                  recording.close();
-                },
-                () -> {
-                  end(stage);
-                  done.complete(null);
-                });
-            return null;
-          });
+      onFx(() -> {
+        root.close(
+            stage,
+            Preferences.defaults(Locale.ENGLISH),
+            kept -> {
+              shownCluster.close();
+              root.store().close();
+              recording.close();
+            },
+            () -> {
+              end(stage);
+              done.complete(null);
+            });
+        return null;
+      });
       done.get(60, TimeUnit.SECONDS);
     }
   }
@@ -307,11 +302,10 @@ abstract class GuiTest {
   /** Scrolls until it is in sight, as the focus does by keyboard. */
   void reveal(String id) throws Exception {
     awaitInScene(id);
-    onFx(
-        () -> {
-          scrollTo(find(id));
-          return null;
-        });
+    onFx(() -> {
+      scrollTo(find(id));
+      return null;
+    });
   }
 
   /** What a click has opened enters the scene, and gets its contents, with the next frames. */
@@ -322,11 +316,10 @@ abstract class GuiTest {
 
   void focus(String id) throws Exception {
     awaitInScene(id);
-    onFx(
-        () -> {
-          find(id).requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find(id).requestFocus();
+      return null;
+    });
   }
 
   static void scrollTo(Node node) {
@@ -342,12 +335,11 @@ abstract class GuiTest {
   }
 
   void size(int width, int height) throws Exception {
-    onFx(
-        () -> {
-          stage().setWidth(width);
-          stage().setHeight(height);
-          return null;
-        });
+    onFx(() -> {
+      stage().setWidth(width);
+      stage().setHeight(height);
+      return null;
+    });
   }
 
   /** What the ring says about a node, to a screen reader. */
@@ -356,11 +348,10 @@ abstract class GuiTest {
   }
 
   void theme(io.lifeboat.console.ui.kit.theme.Theme theme) throws Exception {
-    onFx(
-        () -> {
-          console().appearance().themeProperty().set(theme);
-          return null;
-        });
+    onFx(() -> {
+      console().appearance().themeProperty().set(theme);
+      return null;
+    });
   }
 
   /** Clicks what is at rest: under a banner that comes in, what still moves would not be hit. */
@@ -385,13 +376,12 @@ abstract class GuiTest {
     org.awaitility.Awaitility.await("at rest under the mouse: " + what)
         .atMost(PATIENCE)
         .pollDelay(Duration.ZERO)
-        .until(
-            () -> {
-              Point2D aim = onFx(place);
-              mouse().moveNoWait(aim);
-              awaitFrames();
-              return aim.equals(onFx(place));
-            });
+        .until(() -> {
+          Point2D aim = onFx(place);
+          mouse().moveNoWait(aim);
+          awaitFrames();
+          return aim.equals(onFx(place));
+        });
   }
 
   /**
@@ -405,21 +395,19 @@ abstract class GuiTest {
           frames.countDown();
           Platform.requestNextPulse();
         };
-    onFx(
-        () -> {
-          if (root != null) {
-            root.window().drawNow();
-          }
-          stage.getScene().addPostLayoutPulseListener(counting);
-          Platform.requestNextPulse();
-          return null;
-        });
+    onFx(() -> {
+      if (root != null) {
+        root.window().drawNow();
+      }
+      stage.getScene().addPostLayoutPulseListener(counting);
+      Platform.requestNextPulse();
+      return null;
+    });
     boolean drawn = frames.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-    onFx(
-        () -> {
-          stage.getScene().removePostLayoutPulseListener(counting);
-          return null;
-        });
+    onFx(() -> {
+      stage.getScene().removePostLayoutPulseListener(counting);
+      return null;
+    });
     if (!drawn) {
       throw new AssertionError("The window draws no frames");
     }
@@ -529,15 +517,13 @@ abstract class GuiTest {
 
   /** Sends the events that Windows sends for a character typed with AltGr. */
   void typeWithAltGr(KeyCode key, String character) {
-    robot.interact(
-        () -> {
-          Scene scene = stage.getScene();
-          Node target = Objects.requireNonNullElse(scene.getFocusOwner(), scene.getRoot());
-          for (var type :
-              List.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_TYPED, KeyEvent.KEY_RELEASED)) {
-            target.fireEvent(new KeyEvent(type, character, "", key, false, true, true, false));
-          }
-        });
+    robot.interact(() -> {
+      Scene scene = stage.getScene();
+      Node target = Objects.requireNonNullElse(scene.getFocusOwner(), scene.getRoot());
+      for (var type : List.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_TYPED, KeyEvent.KEY_RELEASED)) {
+        target.fireEvent(new KeyEvent(type, character, "", key, false, true, true, false));
+      }
+    });
   }
 
   void press(KeyCode... keys) {
@@ -623,11 +609,10 @@ abstract class GuiTest {
   }
 
   void language(Language language) throws Exception {
-    onFx(
-        () -> {
-          root.i18n().languageProperty().set(language);
-          return null;
-        });
+    onFx(() -> {
+      root.i18n().languageProperty().set(language);
+      return null;
+    });
   }
 
   void shot(String name) throws Exception {

@@ -25,11 +25,10 @@ class HelpTest extends GuiTest {
     if (onStage) {
       press(KeyCode.SHORTCUT, KeyCode.P);
       await("the stage", () -> isThere("stage-figures"));
-      onFx(
-          () -> {
-            stage().setFullScreen(false);
-            return null;
-          });
+      onFx(() -> {
+        stage().setFullScreen(false);
+        return null;
+      });
       size(1280, 640);
     }
   }
@@ -114,11 +113,10 @@ class HelpTest extends GuiTest {
 
     assertThat(onFx(() -> find("help-keys").lookupAll(".key-group"))).hasSize(groups);
     assertThat(
-            onFx(
-                () ->
-                    find("help-keys").lookupAll(".label").stream()
-                        .filter(label -> !isInSight(label))
-                        .toList()))
+            onFx(() ->
+                find("help-keys").lookupAll(".label").stream()
+                    .filter(label -> !isInSight(label))
+                    .toList()))
         .isEmpty();
     assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
     type("?");

@@ -163,15 +163,13 @@ class InterruptedTalkTest extends GuiTest {
   private void awaitPart(int number, String how) {
     Awaitility.await("part " + number + " " + how)
         .atMost(Duration.ofMinutes(3))
-        .until(
-            () ->
-                onFx(
-                    () ->
-                        !isThere("title-card")
-                            && !isThere("closing-card")
-                            && isThere("caption-line")
-                            && textOf("caption-line").contains(" · " + number + " of ")
-                            && !textOf("caption-line").contains("waiting")));
+        .until(() ->
+            onFx(() ->
+                !isThere("title-card")
+                    && !isThere("closing-card")
+                    && isThere("caption-line")
+                    && textOf("caption-line").contains(" · " + number + " of ")
+                    && !textOf("caption-line").contains("waiting")));
   }
 
   private void assertPart(int number, String how) throws Exception {

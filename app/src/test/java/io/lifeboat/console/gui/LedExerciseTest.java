@@ -65,31 +65,28 @@ class LedExerciseTest extends GuiTest {
     Awaitility.await(what)
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(50))
-        .until(
-            () ->
-                onFx(
-                    () -> {
-                      try {
-                        return condition.call();
-                      } catch (NotThereException e) {
-                        return false;
-                      }
-                    }));
+        .until(() ->
+            onFx(() -> {
+              try {
+                return condition.call();
+              } catch (NotThereException e) {
+                return false;
+              }
+            }));
   }
 
   private void look(Stage at) throws Exception {
     adopt(at);
-    onFx(
-        () -> {
-          Stage trainee = trainee();
-          // The headless windows lie over each other in the order they were opened in.
-          if (trainee != null) {
-            trainee.setX(at.equals(trainee) ? 0 : 2_000);
-            trainee.setY(0);
-          }
-          at.requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      Stage trainee = trainee();
+      // The headless windows lie over each other in the order they were opened in.
+      if (trainee != null) {
+        trainee.setX(at.equals(trainee) ? 0 : 2_000);
+        trainee.setY(0);
+      }
+      at.requestFocus();
+      return null;
+    });
     awaitFrames();
   }
 
@@ -145,12 +142,11 @@ class LedExerciseTest extends GuiTest {
     // The instructor freezes a follower; the trainee is not told.
     look(instructor);
     String follower =
-        onFx(
-            () ->
-                Stream.of("n1", "n2", "n3")
-                    .filter(n -> describe(n).contains("Follower"))
-                    .findFirst()
-                    .orElseThrow());
+        onFx(() ->
+            Stream.of("n1", "n2", "n3")
+                .filter(n -> describe(n).contains("Follower"))
+                .findFirst()
+                .orElseThrow());
     click("node-" + follower);
     click("show-node");
     await("its faceplate", () -> textOf("face-name").equals(follower));
@@ -184,14 +180,13 @@ class LedExerciseTest extends GuiTest {
     until("all run again", this::allRun);
     until("one can be taken", () -> !find("instructor-take").isDisabled());
     List<String> covers = new CopyOnWriteArrayList<>();
-    onFx(
-        () -> {
-          Node cover = trainee().getScene().lookup("#held");
-          Label label = (Label) cover.lookup("#held-words");
-          return cover
-              .visibleProperty()
-              .subscribe((was, is) -> covers.add(is ? label.getText() : "uncovered"));
-        });
+    onFx(() -> {
+      Node cover = trainee().getScene().lookup("#held");
+      Label label = (Label) cover.lookup("#held-words");
+      return cover
+          .visibleProperty()
+          .subscribe((was, is) -> covers.add(is ? label.getText() : "uncovered"));
+    });
     press("instructor-take");
     until("it is saved", () -> textOf("instructor-note").contains("Saved “"));
     until("all run after it", this::allRun);
@@ -262,14 +257,13 @@ class LedExerciseTest extends GuiTest {
   @Timeout(value = 300, unit = TimeUnit.SECONDS)
   void endingAsksFirstByKeyboard() throws Exception {
     openExercise();
-    onFx(
-        () -> {
-          // The robot's keys go to the window that was opened last.
-          trainee().hide();
-          instructor.requestFocus();
-          find("instructor-leave").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      // The robot's keys go to the window that was opened last.
+      trainee().hide();
+      instructor.requestFocus();
+      find("instructor-leave").requestFocus();
+      return null;
+    });
     await("the button", () -> find("instructor-leave").isFocused());
 
     press(KeyCode.SPACE);

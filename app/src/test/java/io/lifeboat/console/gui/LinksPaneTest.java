@@ -91,14 +91,12 @@ class LinksPaneTest extends GuiTest {
       awaitFrames();
       shot("links-" + language + "-1280");
       assertThat(
-              onFx(
-                  () ->
-                      Clipping.shownIn(find("links"))
-                          .filter(
-                              node ->
-                                  node instanceof ScrollBar bar
-                                      && bar.getOrientation() == Orientation.HORIZONTAL)
-                          .toList()))
+              onFx(() ->
+                  Clipping.shownIn(find("links"))
+                      .filter(node ->
+                          node instanceof ScrollBar bar
+                              && bar.getOrientation() == Orientation.HORIZONTAL)
+                      .toList()))
           .isEmpty();
     }
   }
@@ -130,11 +128,10 @@ class LinksPaneTest extends GuiTest {
 
   @Test
   void arrowKeysMoveBetweenCells() throws Exception {
-    onFx(
-        () -> {
-          find("link-matrix").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find("link-matrix").requestFocus();
+      return null;
+    });
     press(KeyCode.RIGHT);
     press(KeyCode.DOWN);
     await("over the diagonal", () -> textOf("link-title").equals("n2 → n3"));
@@ -217,11 +214,10 @@ class LinksPaneTest extends GuiTest {
     click("message-7-drop");
     await("dropped", () -> cluster.asked().contains(new ActOnMessage(7, MessageAction.DROP)));
 
-    onFx(
-        () -> {
-          find("flights").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find("flights").requestFocus();
+      return null;
+    });
     press(KeyCode.DOWN);
     press(KeyCode.END);
     press(KeyCode.ENTER);

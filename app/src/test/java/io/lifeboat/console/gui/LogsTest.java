@@ -239,11 +239,10 @@ class LogsTest extends GuiTest {
   }
 
   private void selectNode(NodeId node) throws Exception {
-    onFx(
-        () -> {
-          console().display().selectedProperty().set(node);
-          return null;
-        });
+    onFx(() -> {
+      console().display().selectedProperty().set(node);
+      return null;
+    });
   }
 
   @Test

@@ -103,11 +103,10 @@ class ManualPictures extends GuiTest {
     Awaitility.await()
         .pollInterval(FRAME)
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              animation.add(onFx(() -> stage().getScene().snapshot(null)));
-              return System.nanoTime() > end;
-            });
+        .until(() -> {
+          animation.add(onFx(() -> stage().getScene().snapshot(null)));
+          return System.nanoTime() > end;
+        });
   }
 
   private void heal() {
@@ -180,11 +179,10 @@ class ManualPictures extends GuiTest {
     openByPalette(words("Recordings", "录像"));
     await("the folder", () -> isThere("recordings-note"));
     // It names a temporary folder.
-    onFx(
-        () -> {
-          find("recordings-note").setOpacity(0);
-          return null;
-        });
+    onFx(() -> {
+      find("recordings-note").setOpacity(0);
+      return null;
+    });
     takePage("recordings");
     click("show-cluster");
     click("quick-kill-leader");
@@ -257,11 +255,10 @@ class ManualPictures extends GuiTest {
     adopt(trainee);
     size(1280, 800);
     letRun(10);
-    onFx(
-        () -> {
-          ((Button) instructor.getScene().lookup("#quick-slow-link")).fire();
-          return null;
-        });
+    onFx(() -> {
+      ((Button) instructor.getScene().lookup("#quick-slow-link")).fire();
+      return null;
+    });
     letRun(8);
     take("trainee");
   }

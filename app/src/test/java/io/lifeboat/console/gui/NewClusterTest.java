@@ -49,11 +49,10 @@ class NewClusterTest extends GuiTest {
 
       click("action-etcd-stop");
       await("that n1 can start", () -> !find("action-start-with-flags").isDisabled());
-      onFx(
-          () -> {
-            ((TextField) find("etcd-flags")).setText("--pre-vote=false");
-            return true;
-          });
+      onFx(() -> {
+        ((TextField) find("etcd-flags")).setText("--pre-vote=false");
+        return true;
+      });
       click("action-start-with-flags");
       await("its flags", () -> textOf("column-flags-of-n1").equals("n1 --pre-vote=false"));
     } finally {
@@ -74,11 +73,10 @@ class NewClusterTest extends GuiTest {
       click("details");
       openByPalette("Hosts");
       click("hosts-turn-on");
-      onFx(
-          () -> {
-            ((ComboBox<?>) find("new-cluster-timeout")).getSelectionModel().selectNext();
-            return null;
-          });
+      onFx(() -> {
+        ((ComboBox<?>) find("new-cluster-timeout")).getSelectionModel().selectNext();
+        return null;
+      });
       assertThat(onFx(() -> textOf("new-cluster-pace"))).contains("for 1 to 2 s");
       click("new-cluster-start");
 

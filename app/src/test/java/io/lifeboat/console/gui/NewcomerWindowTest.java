@@ -22,12 +22,11 @@ class NewcomerWindowTest extends GuiTest {
   }
 
   private List<String> rail() throws Exception {
-    return onFx(
-        () ->
-            Clipping.shownIn(find("rail"))
-                .map(Node::getId)
-                .filter(id -> id != null && id.startsWith("show-"))
-                .toList());
+    return onFx(() ->
+        Clipping.shownIn(find("rail"))
+            .map(Node::getId)
+            .filter(id -> id != null && id.startsWith("show-"))
+            .toList());
   }
 
   @Test

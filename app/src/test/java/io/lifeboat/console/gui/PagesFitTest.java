@@ -96,11 +96,10 @@ class PagesFitTest extends WholeWindowTest {
         };
     visitEveryView(fits);
     for (String unused : List.of("security", "hosts")) {
-      onFx(
-          () -> {
-            console().window().open(unused);
-            return null;
-          });
+      onFx(() -> {
+        console().window().open(unused);
+        return null;
+      });
       fits.visit("show-" + unused);
     }
     assertThat(visited)
@@ -137,11 +136,10 @@ class PagesFitTest extends WholeWindowTest {
   @Test
   void tablesKeepTheirHeadingsWithLargeTextInSeparateWindow() throws Exception {
     openWithAllPages(new ScriptedCluster(5, true), 1920, 1080);
-    onFx(
-        () -> {
-          console().appearance().textScaleProperty().set(1.5);
-          return null;
-        });
+    onFx(() -> {
+      console().appearance().textScaleProperty().set(1.5);
+      return null;
+    });
     click("show-class");
     click("class-open");
     click("show-class-progress");
@@ -164,11 +162,10 @@ class PagesFitTest extends WholeWindowTest {
     openAlone(() -> new ResponsiveColumns(200, left, right), 450, 200);
     await("columns side by side", () -> right.getLayoutX() > left.getLayoutX());
 
-    onFx(
-        () -> {
-          Themes.apply(stage().getScene(), Theme.LIGHT, 1.2);
-          return null;
-        });
+    onFx(() -> {
+      Themes.apply(stage().getScene(), Theme.LIGHT, 1.2);
+      return null;
+    });
 
     await("stacked columns", () -> right.getLayoutY() > left.getLayoutY());
   }

@@ -38,16 +38,14 @@ class PaletteButtonsTest extends WholeWindowTest {
   void findsButtonsOfAllPagesFromAnotherPage(Language language) throws Exception {
     language(language);
     Set<String> labels = new TreeSet<>();
-    visitEveryView(
-        view ->
-            labels.addAll(
-                onFx(
-                    () ->
-                        Clipping.shownIn(stage().getScene().getRoot())
-                            .filter(node -> !isInACell(node) && !node.isDisabled())
-                            .map(ButtonEntries::labelOf)
-                            .filter(label -> !label.isEmpty())
-                            .toList())));
+    visitEveryView(view ->
+        labels.addAll(
+            onFx(() ->
+                Clipping.shownIn(stage().getScene().getRoot())
+                    .filter(node -> !isInACell(node) && !node.isDisabled())
+                    .map(ButtonEntries::labelOf)
+                    .filter(label -> !label.isEmpty())
+                    .toList())));
     assertThat(labels).hasSizeGreaterThan(150);
 
     // In a new window, no page but the first has been created.

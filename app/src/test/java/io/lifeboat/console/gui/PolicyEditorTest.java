@@ -75,17 +75,16 @@ class PolicyEditorTest extends GuiTest {
   @Test
   void marksWarningAndJumpsToItsColumn() throws Exception {
     CodeArea code = (CodeArea) find("policy-code");
-    onFx(
-        () -> {
-          code.replaceText(
-              """
-              function decide(r, h)
-                if h.errorRate > 5 then return "QUEUED" end
-                return r.priority == "batch" and "SHED" or "FULL"
-              end\
-              """);
-          return null;
-        });
+    onFx(() -> {
+      code.replaceText(
+          """
+          function decide(r, h)
+            if h.errorRate > 5 then return "QUEUED" end
+            return r.priority == "batch" and "SHED" or "FULL"
+          end\
+          """);
+      return null;
+    });
     await("judged", () -> textOf("policy-state").equals("▲ No errors, but 2 warnings."));
 
     await("its line is marked", () -> isThere("warning-in-3"));
@@ -120,13 +119,12 @@ class PolicyEditorTest extends GuiTest {
     assertThat(textOf("dry-run-summary")).contains("no active policy to compare");
     assertThat(find("try-now").isDisabled()).isTrue();
 
-    onFx(
-        () -> {
-          @SuppressWarnings("unchecked")
-          ChoiceBox<String> with = (ChoiceBox<String>) find("compare-with");
-          with.setValue("conservative");
-          return null;
-        });
+    onFx(() -> {
+      @SuppressWarnings("unchecked")
+      ChoiceBox<String> with = (ChoiceBox<String>) find("compare-with");
+      with.setValue("conservative");
+      return null;
+    });
     await("compared", () -> textOf("dry-run-summary").startsWith("3 classes"));
     assertThat(textOf("mine-write-batch")).isEqualTo("≠ shed");
     assertThat(textOf("other-write-batch")).isEqualTo("≠ read-only");
@@ -158,11 +156,10 @@ class PolicyEditorTest extends GuiTest {
     click("policy-refusal-close");
     await("read", () -> !isThere("policy-refusal"));
 
-    onFx(
-        () -> {
-          find("policy-code").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find("policy-code").requestFocus();
+      return null;
+    });
     press(KeyCode.ENTER);
     files.next = folder.resolve("saved");
     click("policy-save-as");
@@ -177,11 +174,10 @@ class PolicyEditorTest extends GuiTest {
     click("detach-page");
     await("away", () -> !stage().getScene().equals(find("policy-code").getScene()));
     // The headless platform gives the keyboard to both windows at once, so nothing is typed here.
-    onFx(
-        () -> {
-          ((CodeArea) find("policy-code")).insertText(0, "k = nothere ");
-          return null;
-        });
+    onFx(() -> {
+      ((CodeArea) find("policy-code")).insertText(0, "k = nothere ");
+      return null;
+    });
     await("judged", () -> textOf("policy-state").startsWith("✕"));
     await("marked", () -> isThere("fault-in-1"));
     shot("policy-detached-en-light");
@@ -196,11 +192,10 @@ class PolicyEditorTest extends GuiTest {
     await("starting, or there", () -> !textOf("policy-state").startsWith("Checking"));
     await("judged", () -> textOf("policy-state").startsWith("✓"));
     press(KeyCode.SHORTCUT, KeyCode.HOME);
-    onFx(
-        () -> {
-          find("policy-code").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find("policy-code").requestFocus();
+      return null;
+    });
     type("import os ");
     await("judged", () -> textOf("policy-state").startsWith("✕"));
     shot("policy-python-en-light-1000x700");

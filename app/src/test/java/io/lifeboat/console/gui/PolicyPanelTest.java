@@ -86,12 +86,11 @@ class PolicyPanelTest extends GuiTest {
 
   @AfterEach
   void closeController() throws Exception {
-    onFx(
-        () -> {
-          timer.stop();
-          policies.saveDraft();
-          return null;
-        });
+    onFx(() -> {
+      timer.stop();
+      policies.saveDraft();
+      return null;
+    });
     policies.close();
   }
 
@@ -100,12 +99,11 @@ class PolicyPanelTest extends GuiTest {
   }
 
   private void chinese(Theme theme) throws Exception {
-    onFx(
-        () -> {
-          i18n.languageProperty().set(Language.CHINESE);
-          Themes.apply(stage().getScene(), theme, 1);
-          return null;
-        });
+    onFx(() -> {
+      i18n.languageProperty().set(Language.CHINESE);
+      Themes.apply(stage().getScene(), theme, 1);
+      return null;
+    });
   }
 
   @Test
@@ -135,21 +133,19 @@ class PolicyPanelTest extends GuiTest {
     activateByFact(Draft.builtIn("cost-first", PolicyLanguage.LUA), "bob");
     click("policy-page-versions");
     await("both", () -> ((ListView<?>) find("versions")).getItems().size() == 2);
-    onFx(
-        () -> {
-          ((ListView<?>) find("versions")).getSelectionModel().select(0);
-          return null;
-        });
+    onFx(() -> {
+      ((ListView<?>) find("versions")).getSelectionModel().select(0);
+      return null;
+    });
     await("compared", () -> textOf("version-summary").contains("only in this version"));
     shot("policy-versions-en-light");
     chinese(Theme.DARK);
     shot("policy-versions-zh-dark");
-    onFx(
-        () -> {
-          i18n.languageProperty().set(Language.ENGLISH);
-          ((ListView<?>) find("versions")).getSelectionModel().select(1);
-          return null;
-        });
+    onFx(() -> {
+      i18n.languageProperty().set(Language.ENGLISH);
+      ((ListView<?>) find("versions")).getSelectionModel().select(1);
+      return null;
+    });
     await("the same", () -> textOf("version-summary").startsWith("This version is identical"));
     click("version-roll-back");
     await("known", () -> textOf("activation-summary").startsWith("It differs"));
@@ -181,11 +177,10 @@ class PolicyPanelTest extends GuiTest {
 
   @Test
   void marksInvalidPolicyAndBlocksActivation() throws Exception {
-    onFx(
-        () -> {
-          find("policy-code").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find("policy-code").requestFocus();
+      return null;
+    });
     type("k = nothere ");
     await("judged", () -> textOf("policy-state").startsWith("✕"));
     assertThat(find("policy-activate").isDisabled()).isTrue();

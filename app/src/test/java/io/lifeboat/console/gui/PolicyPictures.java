@@ -18,11 +18,10 @@ class PolicyPictures extends GuiTest {
     click("show-policies");
     await("judged", () -> textOf("policy-state").startsWith("✓"));
     shot("policy-text-en-light-1440x900");
-    onFx(
-        () -> {
-          find("policy-code").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find("policy-code").requestFocus();
+      return null;
+    });
     press(KeyCode.DOWN);
     press(KeyCode.DOWN);
     press(KeyCode.DOWN);
@@ -49,14 +48,13 @@ class PolicyPictures extends GuiTest {
     shot("policy-wide-zh-dark-1900x1060");
     language(Language.ENGLISH);
     theme(Theme.LIGHT);
-    onFx(
-        () -> {
-          @SuppressWarnings("unchecked")
-          javafx.scene.control.ChoiceBox<String> with =
-              (javafx.scene.control.ChoiceBox<String>) find("compare-with");
-          with.setValue("conservative");
-          return null;
-        });
+    onFx(() -> {
+      @SuppressWarnings("unchecked")
+      javafx.scene.control.ChoiceBox<String> with =
+          (javafx.scene.control.ChoiceBox<String>) find("compare-with");
+      with.setValue("conservative");
+      return null;
+    });
     await("compared", () -> isThere("other-write-normal"));
     shot("policy-wide-en-light-1900x1060");
     click("policy-page-versions");

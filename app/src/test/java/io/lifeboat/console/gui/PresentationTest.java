@@ -247,11 +247,10 @@ class PresentationTest extends GuiTest {
   }
 
   private void startDemo(Demo demo) throws Exception {
-    onFx(
-        () -> {
-          console().window().startDemo(demo.from(1), _ -> {}, reopened::add);
-          return null;
-        });
+    onFx(() -> {
+      console().window().startDemo(demo.from(1), _ -> {}, reopened::add);
+      return null;
+    });
   }
 
   @ParameterizedTest
@@ -278,11 +277,10 @@ class PresentationTest extends GuiTest {
 
     await("its picture", () -> isThere(picture) && textOf("caption-title").equals("Look."));
     assertThat(
-            onFx(
-                () ->
-                    stage().getScene().getRoot().lookupAll(".button, .text-field").stream()
-                        .filter(GuiTest::isShown)
-                        .toList()))
+            onFx(() ->
+                stage().getScene().getRoot().lookupAll(".button, .text-field").stream()
+                    .filter(GuiTest::isShown)
+                    .toList()))
         .isEmpty();
   }
 
@@ -343,11 +341,10 @@ class PresentationTest extends GuiTest {
     // The scripted cluster elects no new leader, so the card stays.
     Demo demo = SampleDemo.failover().at(new TalkPosition(4, 0, earlier));
 
-    onFx(
-        () -> {
-          console().window().startDemo(demo, _ -> {}, reopened::add);
-          return null;
-        });
+    onFx(() -> {
+      console().window().startDemo(demo, _ -> {}, reopened::add);
+      return null;
+    });
 
     await("the notice", () -> isThere("title-card-new-cluster"));
     shot("new-cluster-card");

@@ -252,12 +252,11 @@ class RandomWalkTest extends WholeWindowTest {
     run(() -> scrollTo(control));
     pointAtRest(name, () -> centreOf(control));
     List<Object> before =
-        onFx(
-            () -> {
-              ((MessageLine) stage().getScene().lookup("#message")).clear();
-              Clipboard.getSystemClipboard().clear();
-              return isUnderPointer(control) ? observe() : List.of();
-            });
+        onFx(() -> {
+          ((MessageLine) stage().getScene().lookup("#message")).clear();
+          Clipboard.getSystemClipboard().clear();
+          return isUnderPointer(control) ? observe() : List.of();
+        });
     if (before.isEmpty()) {
       note("point at " + name + ", which is covered or gone");
       return;
@@ -265,12 +264,11 @@ class RandomWalkTest extends WholeWindowTest {
     // An open tab has nothing to do, nor a submenu that the pointer has opened. A field only takes
     // the focus.
     boolean acts =
-        onFx(
-            () ->
-                !(control instanceof Toggle toggle && toggle.isSelected())
-                    && !(control.getProperties().get(MenuItem.class) instanceof Menu menu
-                        && menu.isShowing())
-                    && !(control instanceof TextInputControl));
+        onFx(() ->
+            !(control instanceof Toggle toggle && toggle.isSelected())
+                && !(control.getProperties().get(MenuItem.class) instanceof Menu menu
+                    && menu.isShowing())
+                && !(control instanceof TextInputControl));
     note("click " + name);
     clickHere();
     if (acts
@@ -298,14 +296,13 @@ class RandomWalkTest extends WholeWindowTest {
     return Clipping.shownIn(layer)
         // The node of a disabled menu item has only the pseudo-class.
         .filter(node -> !node.isDisabled() && !node.getPseudoClassStates().contains(DISABLED))
-        .filter(
-            node ->
-                switch (node) {
-                  case ButtonBase _, ToggleSwitch _, ChoiceBox<?> _, ComboBoxBase<?> _ -> true;
-                  case TextInputControl field -> field.isEditable();
-                  case ListCell<?> cell -> !cell.isEmpty() && !popups().isEmpty();
-                  default -> node.getStyleClass().contains("menu-item");
-                })
+        .filter(node ->
+            switch (node) {
+              case ButtonBase _, ToggleSwitch _, ChoiceBox<?> _, ComboBoxBase<?> _ -> true;
+              case TextInputControl field -> field.isEditable();
+              case ListCell<?> cell -> !cell.isEmpty() && !popups().isEmpty();
+              default -> node.getStyleClass().contains("menu-item");
+            })
         .toList();
   }
 
@@ -367,18 +364,17 @@ class RandomWalkTest extends WholeWindowTest {
     seen.add(Clipboard.getSystemClipboard().getString());
     seen.add(List.of(popups(), otherStages()));
     Clipping.shownIn(stage().getScene().getRoot())
-        .forEach(
-            node ->
-                seen.add(
-                    switch (node) {
-                      case Text text -> text.getText();
-                      case Toggle toggle -> toggle.isSelected();
-                      case CheckBox box -> box.isSelected();
-                      case ToggleSwitch toggle -> toggle.isSelected();
-                      case ScrollPane scroll -> scroll.getVvalue();
-                      case Canvas canvas -> pixelsOf(canvas);
-                      default -> node.isDisabled();
-                    }));
+        .forEach(node ->
+            seen.add(
+                switch (node) {
+                  case Text text -> text.getText();
+                  case Toggle toggle -> toggle.isSelected();
+                  case CheckBox box -> box.isSelected();
+                  case ToggleSwitch toggle -> toggle.isSelected();
+                  case ScrollPane scroll -> scroll.getVvalue();
+                  case Canvas canvas -> pixelsOf(canvas);
+                  default -> node.isDisabled();
+                }));
     return seen;
   }
 
@@ -403,19 +399,17 @@ class RandomWalkTest extends WholeWindowTest {
     int known = findings.size();
     run(this::fitWindowToText);
     awaitFrames();
-    run(
-        () -> {
-          console().window().drawNow();
-          checkBand();
-          Stream.concat(Stream.of(stage()), otherStages().stream())
-              .forEach(
-                  window -> Clipping.in(window.getScene()).forEach(it -> report("clipped", it)));
-          // A detached panel or a recording would lie over the window.
-          for (Window other : otherStages()) {
-            other.fireEvent(new WindowEvent(other, WindowEvent.WINDOW_CLOSE_REQUEST));
-            stage().requestFocus();
-          }
-        });
+    run(() -> {
+      console().window().drawNow();
+      checkBand();
+      Stream.concat(Stream.of(stage()), otherStages().stream())
+          .forEach(window -> Clipping.in(window.getScene()).forEach(it -> report("clipped", it)));
+      // A detached panel or a recording would lie over the window.
+      for (Window other : otherStages()) {
+        other.fireEvent(new WindowEvent(other, WindowEvent.WINDOW_CLOSE_REQUEST));
+        stage().requestFocus();
+      }
+    });
     said.forEach(dialog -> report("error dialog", dialog));
     if (findings.size() > known) {
       shot("walk-" + steps.size());
@@ -460,11 +454,10 @@ class RandomWalkTest extends WholeWindowTest {
   private void healAll() throws Exception {
     note("Heal all");
     language(Language.ENGLISH);
-    becomesTrue(
-        () -> {
-          press(KeyCode.ESCAPE);
-          return !onFx(this::isCovered);
-        });
+    becomesTrue(() -> {
+      press(KeyCode.ESCAPE);
+      return !onFx(this::isCovered);
+    });
     run(() -> console().display().frozenProperty().set(false));
     click("heal-all");
     timeout = timeout.multipliedBy(6);
@@ -475,13 +468,12 @@ class RandomWalkTest extends WholeWindowTest {
 
   private List<String> remaining() throws Exception {
     check();
-    return onFx(
-        () -> {
-          if (isThere("what-to-do") && textOf("headline").contains("Not healed")) {
-            ((Button) find(isThere("plan-action") ? "plan-action" : "what-to-do")).fire();
-          }
-          return Healed.problems(console().display().shown(), textOf("headline"));
-        });
+    return onFx(() -> {
+      if (isThere("what-to-do") && textOf("headline").contains("Not healed")) {
+        ((Button) find(isThere("plan-action") ? "plan-action" : "what-to-do")).fire();
+      }
+      return Healed.problems(console().display().shown(), textOf("headline"));
+    });
   }
 
   /** TestFX throws what a handler of a click or a key has thrown. */
@@ -532,11 +524,10 @@ class RandomWalkTest extends WholeWindowTest {
   }
 
   private void run(Runnable task) throws Exception {
-    onFx(
-        () -> {
-          task.run();
-          return null;
-        });
+    onFx(() -> {
+      task.run();
+      return null;
+    });
   }
 
   // Each check finds a planted fault
@@ -558,12 +549,10 @@ class RandomWalkTest extends WholeWindowTest {
   void findsPlantedException() throws Exception {
     startScripted();
     Button button = (Button) onFx(() -> find("quick-custom"));
-    run(
-        () ->
-            button.setOnAction(
-                e -> {
-                  throw new IllegalStateException("planted");
-                }));
+    run(() ->
+        button.setOnAction(e -> {
+          throw new IllegalStateException("planted");
+        }));
     attempt(() -> operate(button));
     attempt(this::check);
     assertFound("exception", "planted");
@@ -594,11 +583,10 @@ class RandomWalkTest extends WholeWindowTest {
   @Test
   void findsPlantedClippedTexts() throws Exception {
     startScripted();
-    run(
-        () -> {
-          ((Button) find("quick-overload")).setMaxWidth(40);
-          find("quick-custom").setTranslateY(HEIGHT);
-        });
+    run(() -> {
+      ((Button) find("quick-overload")).setMaxWidth(40);
+      find("quick-custom").setTranslateY(HEIGHT);
+    });
     check();
     assertFound("quick-overload", "is cut");
     assertFound("quick-custom", "beyond an edge");
@@ -610,15 +598,13 @@ class RandomWalkTest extends WholeWindowTest {
     awaitLeader(NodeId.of(2));
     for (Language language : Language.values()) {
       language(language);
-      run(
-          () -> {
-            console().window().drawNow();
-            ((Labeled) find("status-leader")).setText(textOf("status-leader").replace("n2", "n1"));
-            ((Labeled) find("status-quorum"))
-                .setText(console().i18n().text(UiMsg.QUORUM_MARGIN, 2));
-            findings.clear();
-            checkBand();
-          });
+      run(() -> {
+        console().window().drawNow();
+        ((Labeled) find("status-leader")).setText(textOf("status-leader").replace("n2", "n1"));
+        ((Labeled) find("status-quorum")).setText(console().i18n().text(UiMsg.QUORUM_MARGIN, 2));
+        findings.clear();
+        checkBand();
+      });
       assertThat(findings.values()).hasSize(2).allMatch(finding -> finding.contains("false"));
     }
   }

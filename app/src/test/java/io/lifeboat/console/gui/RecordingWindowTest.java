@@ -54,30 +54,28 @@ class RecordingWindowTest extends GuiTest {
     file = RecordedRuns.write(folder.resolve("night-shift.lifeboat"), facts);
     FxToolkit.registerPrimaryStage();
     Preferences preferences = Preferences.defaults(Locale.ENGLISH).withTheme(ThemeChoice.LIGHT);
-    onFx(
-        () -> {
-          io.lifeboat.console.ui.kit.theme.Fonts.load();
-          windows =
-              new RecordingWindows(
-                  new Recordings(folder),
-                  files,
-                  () -> live,
-                  (path, e) -> said.add("refused " + e.getMessage()),
-                  () -> said.add("all closed"));
-          windows.open(file, preferences);
-          return null;
-        });
+    onFx(() -> {
+      io.lifeboat.console.ui.kit.theme.Fonts.load();
+      windows =
+          new RecordingWindows(
+              new Recordings(folder),
+              files,
+              () -> live,
+              (path, e) -> said.add("refused " + e.getMessage()),
+              () -> said.add("all closed"));
+      windows.open(file, preferences);
+      return null;
+    });
     await("the window", () -> !windows.openWindows().isEmpty());
     opened = windows.openWindows().getFirst();
-    onFx(
-        () -> {
-          opened.stage().setX(0);
-          opened.stage().setY(0);
-          opened.stage().setWidth(1440);
-          opened.stage().setHeight(900);
-          adopt(opened.stage());
-          return null;
-        });
+    onFx(() -> {
+      opened.stage().setX(0);
+      opened.stage().setY(0);
+      opened.stage().setWidth(1440);
+      opened.stage().setHeight(900);
+      adopt(opened.stage());
+      return null;
+    });
     await("the bar", () -> isThere("replay-bar"));
     await("all of it", () -> opened.player().index().progress().complete());
     await("a picture", () -> NodeId.of(1).equals(opened.player().latest().service().leader()));
@@ -88,11 +86,10 @@ class RecordingWindowTest extends GuiTest {
 
   @AfterEach
   void closeThem() throws Exception {
-    onFx(
-        () -> {
-          windows.close();
-          return null;
-        });
+    onFx(() -> {
+      windows.close();
+      return null;
+    });
     assertThat(said).containsExactly("all closed");
   }
 
@@ -131,13 +128,12 @@ class RecordingWindowTest extends GuiTest {
             .map(it -> new FactRecord(it.sequence(), it.sequence(), it.observer(), null, it.fact()))
             .toList();
     Path denseFile = RecordedRuns.write(folder.resolve("dense.lifeboat"), dense);
-    onFx(
-        () -> {
-          windows.close();
-          said.clear();
-          windows.open(denseFile, Preferences.defaults(Locale.ENGLISH));
-          return null;
-        });
+    onFx(() -> {
+      windows.close();
+      said.clear();
+      windows.open(denseFile, Preferences.defaults(Locale.ENGLISH));
+      return null;
+    });
     await("the window", () -> !windows.openWindows().isEmpty());
     opened = windows.openWindows().getFirst();
     adopt(opened.stage());
@@ -168,23 +164,21 @@ class RecordingWindowTest extends GuiTest {
 
   @Test
   void traineesConsoleNamesTrainee() throws Exception {
-    onFx(
-        () -> {
-          windows.close();
-          said.clear();
-          windows.follow(file, "Ada", Preferences.defaults(Locale.ENGLISH));
-          return null;
-        });
+    onFx(() -> {
+      windows.close();
+      said.clear();
+      windows.follow(file, "Ada", Preferences.defaults(Locale.ENGLISH));
+      return null;
+    });
     await("the window", () -> !windows.openWindows().isEmpty());
     Stage stage = windows.openWindows().getFirst().stage();
 
     assertThat(stage.getTitle()).isEqualTo("Ada – trainee’s cluster – Lifeboat");
     assertThat(
-            onFx(
-                () ->
-                    Stream.of("#not-live-name", ".rail-section")
-                        .map(place -> ((Label) stage.getScene().lookup(place)).getText())
-                        .toList()))
+            onFx(() ->
+                Stream.of("#not-live-name", ".rail-section")
+                    .map(place -> ((Label) stage.getScene().lookup(place)).getText())
+                    .toList()))
         .containsExactly("Trainee Ada", "TRAINEE");
   }
 
@@ -192,32 +186,30 @@ class RecordingWindowTest extends GuiTest {
   @ValueSource(booleans = {false, true})
   void leavesLiveConsoleInSightAndReturnsToIt(boolean byEscape) throws Exception {
     Stage console =
-        onFx(
-            () -> {
-              Stage stage = new Stage();
-              stage.setScene(new Scene(new Pane()));
-              stage.setX(0);
-              stage.setY(0);
-              stage.setWidth(1440);
-              stage.setHeight(900);
-              stage.show();
-              live = stage;
-              windows.close();
-              said.clear();
-              windows.open(file, Preferences.defaults(Locale.ENGLISH));
-              return stage;
-            });
+        onFx(() -> {
+          Stage stage = new Stage();
+          stage.setScene(new Scene(new Pane()));
+          stage.setX(0);
+          stage.setY(0);
+          stage.setWidth(1440);
+          stage.setHeight(900);
+          stage.show();
+          live = stage;
+          windows.close();
+          said.clear();
+          windows.open(file, Preferences.defaults(Locale.ENGLISH));
+          return stage;
+        });
     try {
       await("the window", () -> !windows.openWindows().isEmpty());
       Stage recording = windows.openWindows().getFirst().stage();
       assertThat(
-              onFx(
-                  () ->
-                      new BoundingBox(
-                          recording.getX(),
-                          recording.getY(),
-                          recording.getWidth(),
-                          recording.getHeight())))
+              onFx(() ->
+                  new BoundingBox(
+                      recording.getX(),
+                      recording.getY(),
+                      recording.getWidth(),
+                      recording.getHeight())))
           .isEqualTo(new BoundingBox(56, 56, 1384, 844));
 
       adopt(recording);
@@ -234,11 +226,10 @@ class RecordingWindowTest extends GuiTest {
       await("no recording", () -> !recording.isShowing());
       await("the live console", console::isFocused);
     } finally {
-      onFx(
-          () -> {
-            console.hide();
-            return null;
-          });
+      onFx(() -> {
+        console.hide();
+        return null;
+      });
     }
   }
 
@@ -259,12 +250,11 @@ class RecordingWindowTest extends GuiTest {
   }
 
   private void resize(double width, double height) throws Exception {
-    onFx(
-        () -> {
-          opened.stage().setWidth(width);
-          opened.stage().setHeight(height);
-          return null;
-        });
+    onFx(() -> {
+      opened.stage().setWidth(width);
+      opened.stage().setHeight(height);
+      return null;
+    });
   }
 
   private Bounds inScene(String id) {
@@ -314,16 +304,15 @@ class RecordingWindowTest extends GuiTest {
     await("back", () -> moment() == 1_000);
     for (String jump : new String[] {"next-fault", "next-alarm", "next-leader", "next-bookmark"}) {
       long before = moment();
-      onFx(
-          () -> {
-            ((MenuButton) find("replay-jump"))
-                .getItems().stream()
-                    .filter(item -> ("jump-" + jump).equals(item.getId()))
-                    .findFirst()
-                    .orElseThrow()
-                    .fire();
-            return null;
-          });
+      onFx(() -> {
+        ((MenuButton) find("replay-jump"))
+            .getItems().stream()
+                .filter(item -> ("jump-" + jump).equals(item.getId()))
+                .findFirst()
+                .orElseThrow()
+                .fire();
+        return null;
+      });
       await(jump, () -> moment() > before);
     }
     await("it leads", () -> NodeId.of(2).equals(opened.player().latest().service().leader()));
@@ -375,11 +364,10 @@ class RecordingWindowTest extends GuiTest {
   @Test
   void exportsReportFromMenu() throws Exception {
     files.next = folder.resolve("night-shift.html");
-    onFx(
-        () -> {
-          ((MenuButton) find("report")).getItems().getFirst().fire();
-          return null;
-        });
+    onFx(() -> {
+      ((MenuButton) find("report")).getItems().getFirst().fire();
+      return null;
+    });
     await("said", () -> textOf("message").startsWith("Report: "));
     assertThat(files.suggested).isEqualTo("night-shift.html");
     assertThat(folder.resolve("night-shift.html")).content().contains("n1, the leader, is killed");
@@ -394,12 +382,11 @@ class RecordingWindowTest extends GuiTest {
     assertThat(onFx(() -> String.valueOf(table().getColumns().getFirst().getCellData(1))))
         .isEqualTo("Anna Müller · Respond to your first alarm");
     shot("recordings-with-drill");
-    onFx(
-        () -> {
-          table().getScene().getWindow().setWidth(1_000);
-          table().getScene().getWindow().setHeight(700);
-          return null;
-        });
+    onFx(() -> {
+      table().getScene().getWindow().setWidth(1_000);
+      table().getScene().getWindow().setHeight(700);
+      return null;
+    });
     await("room for the drill", () -> table().getVisibleLeafColumns().size() == 7);
     shot("recordings-with-drill-narrow");
   }
@@ -439,11 +426,10 @@ class RecordingWindowTest extends GuiTest {
     click("recording-export");
     await("not twice", () -> textOf("recordings-note").contains("already exists"));
 
-    onFx(
-        () -> {
-          table().getSelectionModel().select(1);
-          return null;
-        });
+    onFx(() -> {
+      table().getSelectionModel().select(1);
+      return null;
+    });
     String doomed = table().getSelectionModel().getSelectedItem().name();
     click("recording-delete");
     await("asked", () -> textOf("recording-question").contains(doomed));
@@ -477,19 +463,17 @@ class RecordingWindowTest extends GuiTest {
     await("the copy", () -> textOf("recordings-note").startsWith("Saved " + copy));
     assertThat(files.suggested).isEqualTo("night-shift.lifeboat.gz");
     assertThat(copy.getParent().toFile().list()).hasSize(1);
-    onFx(
-        () -> {
-          opened.stage().setWidth(1_280);
-          opened.stage().setHeight(640);
-          return null;
-        });
+    onFx(() -> {
+      opened.stage().setWidth(1_280);
+      opened.stage().setHeight(640);
+      return null;
+    });
     await("the small window", () -> table().getVisibleLeafColumns().size() == 7);
     shot("recordings-exported");
-    onFx(
-        () -> {
-          opened.i18n().languageProperty().set(Language.CHINESE);
-          return null;
-        });
+    onFx(() -> {
+      opened.i18n().languageProperty().set(Language.CHINESE);
+      return null;
+    });
     await("Chinese", () -> textOf("recordings-note").startsWith("已保存"));
     shot("recordings-exported-zh");
 

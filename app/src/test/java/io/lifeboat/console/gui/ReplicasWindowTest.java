@@ -72,11 +72,10 @@ class ReplicasWindowTest extends GuiTest {
   }
 
   private void choose(String id, int place) throws Exception {
-    onFx(
-        () -> {
-          ((ChoiceBox<?>) find(id)).getSelectionModel().select(place);
-          return null;
-        });
+    onFx(() -> {
+      ((ChoiceBox<?>) find(id)).getSelectionModel().select(place);
+      return null;
+    });
   }
 
   @Test
@@ -138,13 +137,12 @@ class ReplicasWindowTest extends GuiTest {
         awaitFrames();
         shot(table + "-" + width + "-" + language);
         List<Label> bySize =
-            onFx(
-                () ->
-                    Clipping.shownIn(find(table))
-                        .filter(Label.class::isInstance)
-                        .map(Label.class::cast)
-                        .sorted(Comparator.comparingDouble(label -> label.getFont().getSize()))
-                        .toList());
+            onFx(() ->
+                Clipping.shownIn(find(table))
+                    .filter(Label.class::isInstance)
+                    .map(Label.class::cast)
+                    .sorted(Comparator.comparingDouble(label -> label.getFont().getSize()))
+                    .toList());
         assertThat(bySize.getLast().getText()).as(table + " at " + width).isEqualTo("900");
         assertThat(bySize.getLast().getFont().getSize())
             .isGreaterThan(bySize.get(bySize.size() - 2).getFont().getSize());
@@ -221,10 +219,9 @@ class ReplicasWindowTest extends GuiTest {
         "the write",
         () ->
             state().commands().stream()
-                .anyMatch(
-                    each ->
-                        each.command().equals(new OperatorCommand.ClientWrite(" a ", ""))
-                            && each.outcome() instanceof Outcome.Ok));
+                .anyMatch(each ->
+                    each.command().equals(new OperatorCommand.ClientWrite(" a ", ""))
+                        && each.outcome() instanceof Outcome.Ok));
   }
 
   @Test

@@ -22,11 +22,10 @@ class RetryStormWindowTest extends GuiTest {
     await("a leader", () -> state().service().leaderReady());
     click("show-degradation");
     assertThat(onFx(() -> isThere("flow-retries"))).isFalse();
-    onFx(
-        () -> {
-          ((ChoiceBox<?>) find("load-retries")).getSelectionModel().select(2);
-          return null;
-        });
+    onFx(() -> {
+      ((ChoiceBox<?>) find("load-retries")).getSelectionModel().select(2);
+      return null;
+    });
     await(
         "impatient clients",
         () -> isThere("flow-retries") && textOf("load-value").equals("0.8 × capacity"));

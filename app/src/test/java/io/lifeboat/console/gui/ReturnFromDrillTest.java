@@ -173,11 +173,10 @@ class ReturnFromDrillTest extends GuiTest {
   }
 
   private void requestClose() throws Exception {
-    onFx(
-        () -> {
-          stage().fireEvent(new WindowEvent(stage(), WindowEvent.WINDOW_CLOSE_REQUEST));
-          return null;
-        });
+    onFx(() -> {
+      stage().fireEvent(new WindowEvent(stage(), WindowEvent.WINDOW_CLOSE_REQUEST));
+      return null;
+    });
   }
 
   @Test
@@ -320,11 +319,10 @@ class ReturnFromDrillTest extends GuiTest {
 
     startDrill();
     await("the error", () -> !dialogButtons().isEmpty());
-    onFx(
-        () -> {
-          dialogButtons().getLast().fire();
-          return null;
-        });
+    onFx(() -> {
+      dialogButtons().getLast().fire();
+      return null;
+    });
 
     awaitOwnCluster();
     await("the selected node", () -> textOf("face-name").equals("n3"));

@@ -100,11 +100,10 @@ class RingMenusTest extends GuiTest {
 
   @Test
   void opensSubmenuAndChoosesActionByKeyboard() throws Exception {
-    onFx(
-        () -> {
-          find("node-n2").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find("node-n2").requestFocus();
+      return null;
+    });
     press(KeyCode.ENTER);
     await("selected", () -> textOf("face-name").contains("n2"));
     press(KeyCode.ENTER);

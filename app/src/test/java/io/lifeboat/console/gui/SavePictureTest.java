@@ -52,15 +52,13 @@ class SavePictureTest extends GuiTest {
                 console().appearance().theme().palette().leader().toString().substring(2, 8), 16);
     long width =
         IntStream.range(0, 1400)
-            .filter(
-                x ->
-                    IntStream.range(0, 1080).filter(y -> image.getRGB(x, y) == colour).count() > 30)
+            .filter(x ->
+                IntStream.range(0, 1080).filter(y -> image.getRGB(x, y) == colour).count() > 30)
             .count();
     long height =
         IntStream.range(0, 1080)
-            .filter(
-                y ->
-                    IntStream.range(0, 1400).filter(x -> image.getRGB(x, y) == colour).count() > 30)
+            .filter(y ->
+                IntStream.range(0, 1400).filter(x -> image.getRGB(x, y) == colour).count() > 30)
             .count();
     return (double) width / height;
   }
@@ -122,25 +120,22 @@ class SavePictureTest extends GuiTest {
   void recordingSaves() throws Exception {
     Path file = RecordedRuns.write(folder.resolve("night.lifeboat"), RecordedRuns.killed(60));
     RecordingWindows windows =
-        onFx(
-            () ->
-                new RecordingWindows(
-                    new Recordings(folder), files, () -> null, (_, _) -> {}, () -> {}));
-    onFx(
-        () -> {
-          windows.open(file, Preferences.defaults(Locale.ENGLISH));
-          return null;
-        });
+        onFx(() ->
+            new RecordingWindows(
+                new Recordings(folder), files, () -> null, (_, _) -> {}, () -> {}));
+    onFx(() -> {
+      windows.open(file, Preferences.defaults(Locale.ENGLISH));
+      return null;
+    });
     try {
       await("the recording", () -> isThere("replay-bar") && isThere("node-n1"));
 
       save("saved-recording", this::pressKey);
     } finally {
-      onFx(
-          () -> {
-            windows.close();
-            return null;
-          });
+      onFx(() -> {
+        windows.close();
+        return null;
+      });
     }
   }
 

@@ -22,11 +22,10 @@ class ScreensTest extends GuiTest {
             .withWindow(new WindowBounds(100, 50, 2560, 1400, false));
 
     List<Double> restored =
-        onFx(
-            () -> {
-              console().open(stage(), saved, () -> {});
-              return boundsOf(stage());
-            });
+        onFx(() -> {
+          console().open(stage(), saved, () -> {});
+          return boundsOf(stage());
+        });
 
     assertThat(restored).containsExactly(0.0, 0.0, 1920.0, 1200.0);
   }

@@ -97,12 +97,11 @@ class SearchTest extends GuiTest {
   }
 
   private List<String> search(String query) throws Exception {
-    return onFx(
-        () -> {
-          ((TextField) find("palette-field")).setText(query);
-          return ((ListView<?>) find("palette-list"))
-              .getItems().stream().map(entry -> ((PaletteEntry) entry).name()).toList();
-        });
+    return onFx(() -> {
+      ((TextField) find("palette-field")).setText(query);
+      return ((ListView<?>) find("palette-list"))
+          .getItems().stream().map(entry -> ((PaletteEntry) entry).name()).toList();
+    });
   }
 
   @ParameterizedTest

@@ -29,24 +29,23 @@ final class SeenFigures {
   void noteAndPress(int number, KeyCode key) throws Exception {
     Measure measure = demo.part(number).figure();
     window.pauseAsSpeaker();
-    window.onFx(
-        () -> {
-          if (measure != null) {
-            String id =
-                window.isThere("caption-figure")
-                    ? "caption-figure"
-                    : measure == Measure.LOST ? "stage-lost" : "stage-unserved";
-            seen.putIfAbsent(number, window.textOf(id));
-          }
-          Scene scene = window.stage().getScene();
-          Event.fireEvent(
-              scene.getRoot(),
-              new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, false, false, false, false));
-          Event.fireEvent(
-              scene.getRoot(),
-              new KeyEvent(KeyEvent.KEY_RELEASED, "", "", key, false, false, false, false));
-          return null;
-        });
+    window.onFx(() -> {
+      if (measure != null) {
+        String id =
+            window.isThere("caption-figure")
+                ? "caption-figure"
+                : measure == Measure.LOST ? "stage-lost" : "stage-unserved";
+        seen.putIfAbsent(number, window.textOf(id));
+      }
+      Scene scene = window.stage().getScene();
+      Event.fireEvent(
+          scene.getRoot(),
+          new KeyEvent(KeyEvent.KEY_PRESSED, "", "", key, false, false, false, false));
+      Event.fireEvent(
+          scene.getRoot(),
+          new KeyEvent(KeyEvent.KEY_RELEASED, "", "", key, false, false, false, false));
+      return null;
+    });
   }
 
   void assertCardShowsThem() throws Exception {

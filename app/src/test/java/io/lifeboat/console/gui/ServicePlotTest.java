@@ -57,12 +57,11 @@ class ServicePlotTest extends GuiTest {
   /** One every second, the newest first. */
   private static List<ServiceMark> marks(int count) {
     return IntStream.range(0, count)
-        .mapToObj(
-            i ->
-                new ServiceMark(
-                    (60 - i) * SECOND,
-                    ServiceMark.Kind.COMMAND,
-                    Text.of(ClientsMsg.MARK_POLICY, "at " + (60 - i))))
+        .mapToObj(i ->
+            new ServiceMark(
+                (60 - i) * SECOND,
+                ServiceMark.Kind.COMMAND,
+                Text.of(ClientsMsg.MARK_POLICY, "at " + (60 - i))))
         .toList();
   }
 
@@ -70,12 +69,11 @@ class ServicePlotTest extends GuiTest {
   @EnumSource(Theme.class)
   void lateSecondDiffersFromServedOne(Theme theme) throws Exception {
     PixelReader pixels =
-        onFx(
-            () -> {
-              Canvas canvas = new Canvas(660, 130);
-              plot(List.of(), Language.ENGLISH, theme).draw(canvas.getGraphicsContext2D(), 0, 120);
-              return canvas.snapshot(null, null).getPixelReader();
-            });
+        onFx(() -> {
+          Canvas canvas = new Canvas(660, 130);
+          plot(List.of(), Language.ENGLISH, theme).draw(canvas.getGraphicsContext2D(), 0, 120);
+          return canvas.snapshot(null, null).getPixelReader();
+        });
 
     assertThat(pixels.getColor(64, 100)).isEqualTo(theme.palette().node());
     assertThat(pixels.getColor(74, 100)).isEqualTo(theme.palette().riskFill());

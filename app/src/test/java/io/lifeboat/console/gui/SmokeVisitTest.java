@@ -22,12 +22,11 @@ class SmokeVisitTest extends GuiTest {
   void killsLeaderAndClosesAfterFailover() throws Exception {
     ScriptedCluster cluster = new ScriptedCluster(5, false);
     open(cluster, 1000, 700);
-    onFx(
-        () -> {
-          new SmokeTestRunner(told::add, Duration.ofMinutes(1))
-              .onOpened(console(), stage(), () -> quit.set(true));
-          return null;
-        });
+    onFx(() -> {
+      new SmokeTestRunner(told::add, Duration.ofMinutes(1))
+          .onOpened(console(), stage(), () -> quit.set(true));
+      return null;
+    });
 
     await("the first frame", () -> !told.isEmpty());
     awaitFrames();

@@ -67,18 +67,17 @@ class SpeakerViewTest extends GuiTest {
     cluster = new ScriptedCluster(5, true);
     open(cluster, 1000, 700);
     awaitLeader(NodeId.of(1));
-    onFx(
-        () -> {
-          console()
-              .window()
-              .startTalk(
-                  demo,
-                  _ -> {},
-                  reopened::add,
-                  link -> speaker = new SpeakerWindow(link, () -> screens));
-          Uninterruptibles.sleepUninterruptibly(stallAfterOpening);
-          return null;
-        });
+    onFx(() -> {
+      console()
+          .window()
+          .startTalk(
+              demo,
+              _ -> {},
+              reopened::add,
+              link -> speaker = new SpeakerWindow(link, () -> screens));
+      Uninterruptibles.sleepUninterruptibly(stallAfterOpening);
+      return null;
+    });
   }
 
   private void presentFirstPart() throws Exception {
@@ -89,11 +88,10 @@ class SpeakerViewTest extends GuiTest {
 
   @AfterEach
   void closeSpeaker() throws Exception {
-    onFx(
-        () -> {
-          speaker.close();
-          return null;
-        });
+    onFx(() -> {
+      speaker.close();
+      return null;
+    });
   }
 
   private Window view() {
@@ -109,11 +107,10 @@ class SpeakerViewTest extends GuiTest {
 
   private void plug(Area... next) throws Exception {
     screens = List.of(next);
-    onFx(
-        () -> {
-          speaker.onScreensChanged();
-          return null;
-        });
+    onFx(() -> {
+      speaker.onScreensChanged();
+      return null;
+    });
   }
 
   @Test
@@ -198,11 +195,10 @@ class SpeakerViewTest extends GuiTest {
   }
 
   private void giveFocus(boolean toStage) throws Exception {
-    onFx(
-        () -> {
-          HeadlessFocus.giveTo(toStage ? stage() : (Stage) view());
-          return null;
-        });
+    onFx(() -> {
+      HeadlessFocus.giveTo(toStage ? stage() : (Stage) view());
+      return null;
+    });
     await("the focus", () -> stage().isFocused() == toStage && view().isFocused() != toStage);
   }
 
@@ -298,11 +294,10 @@ class SpeakerViewTest extends GuiTest {
   void questionAboutWindowAndDialogsStayOffProjector() throws Exception {
     presentFirstPart();
 
-    onFx(
-        () -> {
-          console().window().confirm(Text.of(ClassMsg.QUIT_ASK), ClassMsg.QUIT, () -> {});
-          return null;
-        });
+    onFx(() -> {
+      console().window().confirm(Text.of(ClassMsg.QUIT_ASK), ClassMsg.QUIT, () -> {});
+      return null;
+    });
 
     assertOnlyViewShows("window-question", Language.ENGLISH);
     assertThat(onFx(() -> console().window().dialogOwner())).isSameAs(onFx(this::view));
@@ -332,16 +327,15 @@ class SpeakerViewTest extends GuiTest {
 
   /** Sends the events at once, because a busy machine would turn a double click into two clicks. */
   private void sendForward(List<EventType<KeyEvent>> types) throws Exception {
-    onFx(
-        () -> {
-          for (EventType<KeyEvent> type : types) {
-            Event.fireEvent(
-                view().getScene(),
-                new KeyEvent(type, "", "", KeyCode.PAGE_DOWN, false, false, false, false));
-            console().window().drawNow();
-          }
-          return null;
-        });
+    onFx(() -> {
+      for (EventType<KeyEvent> type : types) {
+        Event.fireEvent(
+            view().getScene(),
+            new KeyEvent(type, "", "", KeyCode.PAGE_DOWN, false, false, false, false));
+        console().window().drawNow();
+      }
+      return null;
+    });
   }
 
   private void assertPartStays(String caption) throws Exception {

@@ -112,14 +112,12 @@ class SpeakerWindowTest extends GuiTest {
   void keyWorksWhileNoNodeHasFocus() throws Exception {
     present(true);
 
-    onFx(
-        () -> {
-          Event.fireEvent(
-              stage().getScene(),
-              new KeyEvent(
-                  KeyEvent.KEY_TYPED, "b", "", KeyCode.UNDEFINED, false, false, false, false));
-          return null;
-        });
+    onFx(() -> {
+      Event.fireEvent(
+          stage().getScene(),
+          new KeyEvent(KeyEvent.KEY_TYPED, "b", "", KeyCode.UNDEFINED, false, false, false, false));
+      return null;
+    });
 
     await("black", () -> isThere("black-stage"));
   }

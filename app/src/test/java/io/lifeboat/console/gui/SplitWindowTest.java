@@ -77,12 +77,11 @@ class SplitWindowTest extends GuiTest {
     assertThat(order.indexOf("node-n4")).as("n4 is next to n1 in %s", order).isIn(0, 3);
     assertThat(onFx(way::size)).as("steps of the slide").isGreaterThan(1);
 
-    onFx(
-        () -> {
-          console().display().reduceMotionProperty().set(true);
-          way.clear();
-          return null;
-        });
+    onFx(() -> {
+      console().display().reduceMotionProperty().set(true);
+      way.clear();
+      return null;
+    });
     click("heal-all");
     await("the usual ring", () -> !isThere("side-n1") && places().equals(usual));
     assertThat(onFx(way::size)).as("steps with reduced motion").isEqualTo(1);
@@ -93,11 +92,10 @@ class SplitWindowTest extends GuiTest {
   void labelsOfSeveralFaultsCoverNothing(int nodes, int width, int height, boolean fromClient)
       throws Exception {
     ScriptedCluster cluster = openWithLeaderN5(nodes, width, height);
-    onFx(
-        () -> {
-          console().display().reduceMotionProperty().set(true);
-          return null;
-        });
+    onFx(() -> {
+      console().display().reduceMotionProperty().set(true);
+      return null;
+    });
     String name = "split-" + nodes + "-" + width;
     cutOffN1AndN4(cluster, fromClient);
     askForPreVotes(cluster, N1, N4);

@@ -197,12 +197,11 @@ class StatusBandTest extends GuiTest {
     await("all sentences", () -> largeSentence().contains("n4 is cut off. Its pre-votes"));
 
     String narrow =
-        onFx(
-            () -> {
-              headlineBar().setMaxWidth(200);
-              assertThat(Clipping.in(stage().getScene())).isEmpty();
-              return largeSentence();
-            });
+        onFx(() -> {
+          headlineBar().setMaxWidth(200);
+          assertThat(Clipping.in(stage().getScene())).isEmpty();
+          return largeSentence();
+        });
 
     assertThat(narrow).endsWith("n4 is cut off.");
   }
@@ -226,11 +225,10 @@ class StatusBandTest extends GuiTest {
         width -= 30) {
       assertThat(width).isPositive();
       double narrower = width;
-      onFx(
-          () -> {
-            bar.setMaxWidth(narrower);
-            return null;
-          });
+      onFx(() -> {
+        bar.setMaxWidth(narrower);
+        return null;
+      });
       awaitFrames();
       assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
     }

@@ -29,13 +29,12 @@ class SteadyControlsTest extends GuiTest {
         300,
         100);
 
-    onFx(
-        () -> {
-          Button button = (Button) find("acknowledge");
-          button.fire();
-          button.fire();
-          return null;
-        });
+    onFx(() -> {
+      Button button = (Button) find("acknowledge");
+      button.fire();
+      button.fire();
+      return null;
+    });
 
     assertThat(repaired).isFalse();
     await("the next action", () -> isThere("repair") && !find("repair").isDisabled());
@@ -53,11 +52,10 @@ class SteadyControlsTest extends GuiTest {
     click("write-key");
     press(KeyCode.SHORTCUT, KeyCode.A);
     type("the-price-of-a-ticket-for-the-evening-ferry");
-    onFx(
-        () -> {
-          ((TextField) find("write-value")).setText("25");
-          return null;
-        });
+    onFx(() -> {
+      ((TextField) find("write-value")).setText("25");
+      return null;
+    });
     awaitFrames();
     List<Point2D> before = onFx(this::places);
 

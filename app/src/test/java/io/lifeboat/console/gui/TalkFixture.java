@@ -160,12 +160,10 @@ public abstract class TalkFixture extends GuiTest {
   private void awaitPart(String place, String what) throws Exception {
     Awaitility.await(what)
         .atMost(Duration.ofMinutes(3))
-        .until(
-            () ->
-                onFx(
-                    () ->
-                        textOf("caption-line").contains(place)
-                            && !textOf("caption-line").contains("waiting")));
+        .until(() ->
+            onFx(() ->
+                textOf("caption-line").contains(place)
+                    && !textOf("caption-line").contains("waiting")));
     assertThat(onFx(() -> textOf("caption-line"))).as(what).doesNotContain("not seen");
   }
 

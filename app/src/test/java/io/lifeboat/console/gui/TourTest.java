@@ -62,13 +62,12 @@ class TourTest extends GuiTest {
     awaitFrames();
     assertThat(onFx(() -> isInside(find("tour-callout")))).as("inside: " + where).isTrue();
     assertThat(
-            onFx(
-                () -> {
-                  Node words = find("tour-words");
-                  Node box = find("tour-callout");
-                  Bounds inner = words.localToScene(words.getBoundsInLocal());
-                  return box.localToScene(box.getBoundsInLocal()).contains(inner);
-                }))
+            onFx(() -> {
+              Node words = find("tour-words");
+              Node box = find("tour-callout");
+              Bounds inner = words.localToScene(words.getBoundsInLocal());
+              return box.localToScene(box.getBoundsInLocal()).contains(inner);
+            }))
         .as("not cut: " + where)
         .isTrue();
   }

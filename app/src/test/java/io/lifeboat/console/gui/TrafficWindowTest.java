@@ -57,11 +57,10 @@ class TrafficWindowTest extends GuiTest {
 
   private double refusedScans() {
     return TrafficSummary.of(state())
-        .map(
-            traffic ->
-                traffic
-                    .sum(new RequestClass(RequestKind.SCAN, RequestPriority.CRITICAL)::equals)
-                    .refused())
+        .map(traffic ->
+            traffic
+                .sum(new RequestClass(RequestKind.SCAN, RequestPriority.CRITICAL)::equals)
+                .refused())
         .orElse(0.0);
   }
 
@@ -245,11 +244,10 @@ class TrafficWindowTest extends GuiTest {
     shot("traffic-stage");
     press(KeyCode.ESCAPE);
     click("show-degradation");
-    onFx(
-        () -> {
-          find("load-factor").requestFocus();
-          return null;
-        });
+    onFx(() -> {
+      find("load-factor").requestFocus();
+      return null;
+    });
     press(KeyCode.RIGHT);
     await(
         "more load",

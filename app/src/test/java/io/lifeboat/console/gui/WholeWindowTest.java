@@ -116,15 +116,14 @@ abstract class WholeWindowTest extends GuiTest {
 
   private void visitViews(Set<String> known, Visitor visitor) throws Exception {
     List<String> openers =
-        onFx(
-            () ->
-                Clipping.shownIn(stage().getScene().getRoot())
-                    .filter(node -> node instanceof ToggleButton && !node.isDisabled())
-                    .filter(node -> node.getId() != null && OPENER.matcher(node.getId()).matches())
-                    .map(Node::getId)
-                    .filter(known::add)
-                    .sorted(Comparator.comparingInt(this::levelOf))
-                    .toList());
+        onFx(() ->
+            Clipping.shownIn(stage().getScene().getRoot())
+                .filter(node -> node instanceof ToggleButton && !node.isDisabled())
+                .filter(node -> node.getId() != null && OPENER.matcher(node.getId()).matches())
+                .map(Node::getId)
+                .filter(known::add)
+                .sorted(Comparator.comparingInt(this::levelOf))
+                .toList());
     for (String id : openers) {
       if (!onFx(() -> ((ToggleButton) find(id)).isSelected())) {
         reveal(id);

@@ -41,14 +41,13 @@ final class IconContainer {
   /** For macOS: chunks with a type and a big-endian length that counts itself. */
   static byte[] icns(SortedMap<Integer, byte[]> pngs) {
     ByteArrayOutputStream chunks = new ByteArrayOutputStream();
-    pngs.forEach(
-        (size, png) -> {
-          String type = ICNS_TYPES.get(size);
-          if (type != null) {
-            chunks.writeBytes(chunk(type, png.length));
-            chunks.writeBytes(png);
-          }
-        });
+    pngs.forEach((size, png) -> {
+      String type = ICNS_TYPES.get(size);
+      if (type != null) {
+        chunks.writeBytes(chunk(type, png.length));
+        chunks.writeBytes(png);
+      }
+    });
     return joined(chunk("icns", chunks.size()), chunks.toByteArray());
   }
 

@@ -88,15 +88,14 @@ class IconsTest {
 
     icon.circles().stream()
         .skip(icon.circles().size() - 5L)
-        .forEach(
-            node -> {
-              int argb =
-                  small.getRGB(
-                      (int) (node.x() * 16 / icon.side()), (int) (node.y() * 16 / icon.side()));
-              assertThat(argb & 0xff)
-                  .as("blue at %s, %s", node.x(), node.y())
-                  .isGreaterThan((argb >> 16) & 0xff);
-            });
+        .forEach(node -> {
+          int argb =
+              small.getRGB(
+                  (int) (node.x() * 16 / icon.side()), (int) (node.y() * 16 / icon.side()));
+          assertThat(argb & 0xff)
+              .as("blue at %s, %s", node.x(), node.y())
+              .isGreaterThan((argb >> 16) & 0xff);
+        });
   }
 
   private static Path file(int size) {

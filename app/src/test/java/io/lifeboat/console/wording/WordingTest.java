@@ -76,16 +76,14 @@ class WordingTest {
   private static List<String> offences(
       Map<String, String> messages, Map<String, String> refused, String before, String after) {
     List<String> found = new ArrayList<>();
-    refused.forEach(
-        (word, better) -> {
-          Pattern pattern = Pattern.compile(before + word + after);
-          messages.forEach(
-              (key, text) -> {
-                if (pattern.matcher(text).find()) {
-                  found.add(key + ": not \"" + word + "\" but \"" + better + "\" in: " + text);
-                }
-              });
-        });
+    refused.forEach((word, better) -> {
+      Pattern pattern = Pattern.compile(before + word + after);
+      messages.forEach((key, text) -> {
+        if (pattern.matcher(text).find()) {
+          found.add(key + ": not \"" + word + "\" but \"" + better + "\" in: " + text);
+        }
+      });
+    });
     return found;
   }
 
@@ -102,14 +100,13 @@ class WordingTest {
         try (Reader reader = Files.newBufferedReader(file)) {
           texts.load(reader);
         }
-        texts.forEach(
-            (key, text) -> {
-              String value = text.toString();
-              boolean isListOfWords = value.contains(";") && !value.contains("; ");
-              if (!isListOfWords) {
-                all.put(name + " " + key, value);
-              }
-            });
+        texts.forEach((key, text) -> {
+          String value = text.toString();
+          boolean isListOfWords = value.contains(";") && !value.contains("; ");
+          if (!isListOfWords) {
+            all.put(name + " " + key, value);
+          }
+        });
       }
     }
     assertThat(all).hasSizeGreaterThan(1_000);

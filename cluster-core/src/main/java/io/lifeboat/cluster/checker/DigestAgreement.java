@@ -174,12 +174,10 @@ public final class DigestAgreement {
       return "no replica is running";
     }
     return running.stream()
-            .map(
-                node -> {
-                  Fact.ReplicaDigest digest = latest.get(node);
-                  return node
-                      + (digest == null ? " reported no digest" : " is at " + digest.index());
-                })
+            .map(node -> {
+              Fact.ReplicaDigest digest = latest.get(node);
+              return node + (digest == null ? " reported no digest" : " is at " + digest.index());
+            })
             .collect(Collectors.joining(", "))
         + describeAbsentNodes();
   }

@@ -194,10 +194,9 @@ public enum CommandKind implements CommandType {
   /** The first parameter whose value in this command is outside its range. */
   public static Optional<Parameter> findOutOfRange(Command command) {
     return CommandType.of(command).description().parameters().stream()
-        .filter(
-            parameter ->
-                Arguments.of(command).values().get(parameter.name()) instanceof Number value
-                    && !parameter.accepts(value.doubleValue()))
+        .filter(parameter ->
+            Arguments.of(command).values().get(parameter.name()) instanceof Number value
+                && !parameter.accepts(value.doubleValue()))
         .findFirst();
   }
 

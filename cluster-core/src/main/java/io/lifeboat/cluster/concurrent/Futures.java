@@ -11,14 +11,13 @@ public final class Futures {
 
   /** Completes one future as another completes, with the same value or error. */
   public static <T> void forward(CompletionStage<? extends T> from, CompletableFuture<T> to) {
-    from.whenComplete(
-        (value, error) -> {
-          if (error == null) {
-            to.complete(value);
-          } else {
-            to.completeExceptionally(error);
-          }
-        });
+    from.whenComplete((value, error) -> {
+      if (error == null) {
+        to.complete(value);
+      } else {
+        to.completeExceptionally(error);
+      }
+    });
   }
 
   /** Completes when all have completed, and fails if one has failed. */

@@ -43,13 +43,12 @@ public record DecisionTable(Map<RequestClass, Decision> decisions) {
   /** Replaces the cause for some classes. */
   DecisionTable withCause(TreatmentCause cause, BiPredicate<RequestClass, Treatment> to) {
     Map<RequestClass, Decision> next = new LinkedHashMap<>();
-    decisions.forEach(
-        (request, before) ->
-            next.put(
-                request,
-                to.test(request, before.treatment())
-                    ? new Decision(before.treatment(), cause)
-                    : before));
+    decisions.forEach((request, before) ->
+        next.put(
+            request,
+            to.test(request, before.treatment())
+                ? new Decision(before.treatment(), cause)
+                : before));
     return new DecisionTable(next);
   }
 
@@ -61,11 +60,10 @@ public record DecisionTable(Map<RequestClass, Decision> decisions) {
   DecisionTable withTreatments(
       TreatmentCause cause, BiFunction<RequestClass, Treatment, Treatment> change) {
     Map<RequestClass, Decision> next = new LinkedHashMap<>();
-    decisions.forEach(
-        (request, before) -> {
-          Treatment after = change.apply(request, before.treatment());
-          next.put(request, after == before.treatment() ? before : new Decision(after, cause));
-        });
+    decisions.forEach((request, before) -> {
+      Treatment after = change.apply(request, before.treatment());
+      next.put(request, after == before.treatment() ? before : new Decision(after, cause));
+    });
     return new DecisionTable(next);
   }
 }

@@ -42,11 +42,10 @@ public record GatewayRules(
     return new GatewayRules(
         table,
         RequestClass.values().stream()
-            .filter(
-                request ->
-                    withoutLoad.treatment(request) == Treatment.FULL
-                        || (forcedStale.contains(request)
-                            && table.treatment(request) == Treatment.SHED))
+            .filter(request ->
+                withoutLoad.treatment(request) == Treatment.FULL
+                    || (forcedStale.contains(request)
+                        && table.treatment(request) == Treatment.SHED))
             .filter(request -> canYield(table.treatment(request), health))
             .collect(Collectors.toSet()),
         forcedStale);

@@ -27,13 +27,12 @@ public final class SwitchSettings {
   /** The positions that apply now. A missing switch is on {@code AUTO}. */
   public Map<DegradeSwitch, SwitchPosition> positions(long nowMillis) {
     Map<DegradeSwitch, SwitchPosition> positions = new EnumMap<>(DegradeSwitch.class);
-    settings.forEach(
-        (degradeSwitch, setting) -> {
-          SwitchOverride force = setting.effectiveValue(nowMillis);
-          if (force != null && force.position() != SwitchPosition.AUTO) {
-            positions.put(degradeSwitch, force.position());
-          }
-        });
+    settings.forEach((degradeSwitch, setting) -> {
+      SwitchOverride force = setting.effectiveValue(nowMillis);
+      if (force != null && force.position() != SwitchPosition.AUTO) {
+        positions.put(degradeSwitch, force.position());
+      }
+    });
     return positions;
   }
 }

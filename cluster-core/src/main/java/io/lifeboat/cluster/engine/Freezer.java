@@ -11,14 +11,13 @@ public final class Freezer {
   public void freeze(Executor thread) {
     CountDownLatch latch = new CountDownLatch(1);
     released = latch;
-    thread.execute(
-        () -> {
-          try {
-            latch.await();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    thread.execute(() -> {
+      try {
+        latch.await();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   public void unfreeze() {

@@ -96,11 +96,10 @@ public record ClusterState(
   }
 
   private NodeSet available() {
-    return select(
-        node ->
-            NodeState.canParticipate(node(node).status(), node(node).role())
-                && !links.isUnreachable(node)
-                && !isRecoveringAcceptor(node));
+    return select(node ->
+        NodeState.canParticipate(node(node).status(), node(node).role())
+            && !links.isUnreachable(node)
+            && !isRecoveringAcceptor(node));
   }
 
   public NodeSet select(Predicate<NodeId> condition) {

@@ -99,10 +99,9 @@ record LeaderLossContext(
   /** Whether a link between this member and another one has a fault, or had one a moment ago. */
   boolean isDisturbed(NodeId node, long now) {
     return disturbed.entrySet().stream()
-        .anyMatch(
-            entry ->
-                (entry.getKey().from().equals(node) || entry.getKey().to().equals(node))
-                    && (entry.getValue() == NOT_ENDED || now - entry.getValue() <= settleMicros()));
+        .anyMatch(entry ->
+            (entry.getKey().from().equals(node) || entry.getKey().to().equals(node))
+                && (entry.getValue() == NOT_ENDED || now - entry.getValue() <= settleMicros()));
   }
 
   /** When the nodes that are still asking for votes, and could be elected, first asked. */
@@ -166,12 +165,11 @@ record LeaderLossContext(
     boolean now =
         f.disturbances().stream()
             .filter(one -> one.hold() || !one.effect().isNone())
-            .anyMatch(
-                one ->
-                    one.touches(MessageKind.APPEND)
-                        || one.touches(MessageKind.HEARTBEAT)
-                        || one.touches(MessageKind.POLL)
-                        || one.touches(MessageKind.VOTE));
+            .anyMatch(one ->
+                one.touches(MessageKind.APPEND)
+                    || one.touches(MessageKind.HEARTBEAT)
+                    || one.touches(MessageKind.POLL)
+                    || one.touches(MessageKind.VOTE));
     Map<Link, Long> next = new HashMap<>(disturbed);
     if (now) {
       next.put(link, NOT_ENDED);

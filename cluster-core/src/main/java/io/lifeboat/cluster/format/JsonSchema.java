@@ -98,12 +98,11 @@ public final class JsonSchema {
     ArrayNode cases = schema.putArray("allOf");
     tagged
         .kinds()
-        .forEach(
-            (word, kind) ->
-                cases
-                    .addObject()
-                    .set("if", withTag(node(), tagged.tag(), node().put("const", word)))
-                    .set("then", object(kind)));
+        .forEach((word, kind) ->
+            cases
+                .addObject()
+                .set("if", withTag(node(), tagged.tag(), node().put("const", word)))
+                .set("then", object(kind)));
     return schema;
   }
 

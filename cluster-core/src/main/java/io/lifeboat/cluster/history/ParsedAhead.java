@@ -94,13 +94,12 @@ public final class ParsedAhead {
   private void parse() {
     try {
       boolean torn =
-          tape.readThrough(
-              (bytes, from, to, number) -> {
-                lines.add(new Line(tape.parse(bytes, from, to, number), number));
-                if (lines.size() == BATCH) {
-                  publishBatch(null, null);
-                }
-              });
+          tape.readThrough((bytes, from, to, number) -> {
+            lines.add(new Line(tape.parse(bytes, from, to, number), number));
+            if (lines.size() == BATCH) {
+              publishBatch(null, null);
+            }
+          });
       publishBatch(torn, null);
     } catch (IOException | RuntimeException e) {
       publishBatch(null, e);

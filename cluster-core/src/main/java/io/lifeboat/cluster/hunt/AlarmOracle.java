@@ -77,10 +77,9 @@ final class AlarmOracle {
 
   private static boolean hasPause(List<FactRecord> facts, long from, long to) {
     return facts.stream()
-        .anyMatch(
-            record ->
-                record.fact() instanceof Fact.MachinePaused pause
-                    && record.atMicros() < to
-                    && record.atMicros() + pause.pausedMs() * 1_000 > from);
+        .anyMatch(record ->
+            record.fact() instanceof Fact.MachinePaused pause
+                && record.atMicros() < to
+                && record.atMicros() + pause.pausedMs() * 1_000 > from);
   }
 }

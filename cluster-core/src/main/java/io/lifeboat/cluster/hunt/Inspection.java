@@ -94,11 +94,10 @@ final class Inspection {
   /** The facts before an inspection's first write. */
   static List<FactRecord> factsBefore(List<FactRecord> facts) {
     return facts.stream()
-        .takeWhile(
-            record ->
-                !(record.fact() instanceof Fact.CommandRequested requested
-                    && requested.command() instanceof OperatorCommand.ClientWrite write
-                    && write.key().startsWith(KEY_PREFIX)))
+        .takeWhile(record ->
+            !(record.fact() instanceof Fact.CommandRequested requested
+                && requested.command() instanceof OperatorCommand.ClientWrite write
+                && write.key().startsWith(KEY_PREFIX)))
         .toList();
   }
 
@@ -133,12 +132,11 @@ final class Inspection {
         Set::isEmpty);
     List<Symptom> stale =
         left.stream()
-            .map(
-                alarm ->
-                    Symptom.of(
-                        Symptom.Kind.STALE_ALARM,
-                        alarm,
-                        "%s was still active after %s ms.".formatted(alarm, limitMs)))
+            .map(alarm ->
+                Symptom.of(
+                    Symptom.Kind.STALE_ALARM,
+                    alarm,
+                    "%s was still active after %s ms.".formatted(alarm, limitMs)))
             .toList();
     return stale.isEmpty() ? Answer.GOOD : unlessExcused(new Answer(stale, null));
   }

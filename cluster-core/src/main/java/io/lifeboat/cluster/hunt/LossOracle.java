@@ -173,13 +173,10 @@ final class LossOracle {
     // Even without a count, a value that was read but never acknowledged may be gone.
     List<ClientOperation> involved = conflict.operations();
     return recoveries.stream()
-        .anyMatch(
-            at ->
-                involved.stream().anyMatch(operation -> operation.calledMicros() < at)
-                    && involved.stream()
-                        .anyMatch(
-                            operation ->
-                                operation.endedMicros() != null
-                                    && ObservedLoss.end(operation) > at));
+        .anyMatch(at ->
+            involved.stream().anyMatch(operation -> operation.calledMicros() < at)
+                && involved.stream()
+                    .anyMatch(operation ->
+                        operation.endedMicros() != null && ObservedLoss.end(operation) > at));
   }
 }

@@ -67,10 +67,9 @@ public record Plan(
   private List<DrawnStep> disableGuardSteps(long atMs) {
     return off.stream()
         .sorted()
-        .map(
-            guard ->
-                new DrawnStep(
-                    0, atMs, "switch", Json.fields("name", Json.externalName(guard), "on", false)))
+        .map(guard ->
+            new DrawnStep(
+                0, atMs, "switch", Json.fields("name", Json.externalName(guard), "on", false)))
         .toList();
   }
 

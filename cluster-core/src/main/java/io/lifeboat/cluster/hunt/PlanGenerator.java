@@ -329,15 +329,9 @@ public final class PlanGenerator {
 
   private boolean isOffered(Scenario scenario) {
     return scenario.steps().stream()
-        .map(
-            step ->
-                new Step(
-                    step.atMs(),
-                    step.word(),
-                    step.action(),
-                    Step.Expectation.OK,
-                    null,
-                    step.when()))
+        .map(step ->
+            new Step(
+                step.atMs(), step.word(), step.action(), Step.Expectation.OK, null, step.when()))
         .flatMap(step -> step.notOfferedBy(engine, placement).stream())
         // No hunt has hosts, so it can only check that such a step is refused without effect.
         .allMatch(reason -> reason == Explanation.NEEDS_HOSTS);

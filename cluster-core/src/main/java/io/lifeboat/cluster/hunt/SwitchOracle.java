@@ -71,13 +71,12 @@ final class SwitchOracle {
 
   private void onRequested(CommandId id, ForceSwitch command, long atMicros) {
     requestedMicros.put(id, atMicros);
-    pending.forEach(
-        (other, earlier) -> {
-          if (earlier.name() == command.name()) {
-            requestedMicros.remove(other);
-            requestedMicros.remove(id);
-          }
-        });
+    pending.forEach((other, earlier) -> {
+      if (earlier.name() == command.name()) {
+        requestedMicros.remove(other);
+        requestedMicros.remove(id);
+      }
+    });
     pending.put(id, command);
   }
 

@@ -69,14 +69,13 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
     result.recoveries().stream()
         .filter(RecoveryResult::isViolation)
         .findFirst()
-        .ifPresent(
-            failed ->
-                symptoms.add(
-                    new Symptom(
-                        Kind.RECOVERY,
-                        Check.Recovers.NAME,
-                        Json.externalName(failed.reached()),
-                        failed.evidence())));
+        .ifPresent(failed ->
+            symptoms.add(
+                new Symptom(
+                    Kind.RECOVERY,
+                    Check.Recovers.NAME,
+                    Json.externalName(failed.reached()),
+                    failed.evidence())));
     // A run that ended at a broken check did not wait for its commands.
     if (symptoms.isEmpty() && !isOverloaded(result) && !result.unanswered().isEmpty()) {
       StepReport step = result.unanswered().getFirst();

@@ -99,9 +99,8 @@ record TrialRunner(
     List<CheckResult> checks = Oracles.guaranteeChecks(result, heard.after(0));
     boolean recovered =
         checks.stream()
-            .anyMatch(
-                check ->
-                    check.name().equals(Check.Recovers.NAME) && check.verdict() == Verdict.HOLDS);
+            .anyMatch(check ->
+                check.name().equals(Check.Recovers.NAME) && check.verdict() == Verdict.HOLDS);
     if (!recovered || checks.stream().anyMatch(check -> check.verdict() == Verdict.BROKEN)) {
       return Inspection.Answer.undecided("The run has not recovered, or has broken a check.");
     }

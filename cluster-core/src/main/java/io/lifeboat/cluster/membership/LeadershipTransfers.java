@@ -59,12 +59,11 @@ public record LeadershipTransfers(ClusterContext context) {
       Supplier<CompletableFuture<?>> ask, BooleanSupplier knowsLeader, long askUntilNanos) {
     return ask.get()
         .thenRun(() -> {})
-        .exceptionallyCompose(
-            error ->
-                Futures.unwrap(error) instanceof BehindLeaderException
-                        && System.nanoTime() - askUntilNanos < 0
-                        && knowsLeader.getAsBoolean()
-                    ? takeOver(ask, knowsLeader, askUntilNanos)
-                    : CompletableFuture.failedFuture(error));
+        .exceptionallyCompose(error ->
+            Futures.unwrap(error) instanceof BehindLeaderException
+                    && System.nanoTime() - askUntilNanos < 0
+                    && knowsLeader.getAsBoolean()
+                ? takeOver(ask, knowsLeader, askUntilNanos)
+                : CompletableFuture.failedFuture(error));
   }
 }

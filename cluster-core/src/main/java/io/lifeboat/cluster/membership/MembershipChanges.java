@@ -153,12 +153,11 @@ public final class MembershipChanges {
               hasStarted.set(true);
               Futures.forward(joining, voting);
             })
-        .whenComplete(
-            (started, error) -> {
-              if (error != null) {
-                voting.completeExceptionally(error);
-              }
-            });
+        .whenComplete((started, error) -> {
+          if (error != null) {
+            voting.completeExceptionally(error);
+          }
+        });
     return context
         .timeOutOnStall(handle, voting, ADD_LIMIT_MS)
         .handle((votes, error) -> completeAdd(id, node, hasStarted.get(), error));
@@ -176,18 +175,17 @@ public final class MembershipChanges {
       CommandId id, NodeId node, boolean hasStarted, @Nullable Throwable error) {
     // A process that is killed while it joins also fails with an IOException.
     boolean refused = error != null && !hasStarted && wasRefused(error);
-    context.run(
-        () -> {
-          if (refused) {
-            processes.terminate(context.nodeHandle(node), NodeStatus.REMOVED);
-            processes.endProcessFaults(node, Explanation.NODE_WAS_REMOVED.of(), id);
-            context.publish(new Fact.NodeRemoved(node), null);
-          }
-          persistMembers();
-          if (error == null) {
-            whenAdded.accept(context.nodeHandle(node));
-          }
-        });
+    context.run(() -> {
+      if (refused) {
+        processes.terminate(context.nodeHandle(node), NodeStatus.REMOVED);
+        processes.endProcessFaults(node, Explanation.NODE_WAS_REMOVED.of(), id);
+        context.publish(new Fact.NodeRemoved(node), null);
+      }
+      persistMembers();
+      if (error == null) {
+        whenAdded.accept(context.nodeHandle(node));
+      }
+    });
     if (error == null) {
       return Outcome.Ok.PLAIN;
     }
@@ -246,11 +244,10 @@ public final class MembershipChanges {
         () ->
             check
                 .get()
-                .thenCompose(
-                    refusal ->
-                        refusal == null
-                            ? leave(id, context.nodeHandle(node), () -> {})
-                            : CompletableFuture.completedFuture(refusal)));
+                .thenCompose(refusal ->
+                    refusal == null
+                        ? leave(id, context.nodeHandle(node), () -> {})
+                        : CompletableFuture.completedFuture(refusal)));
   }
 
   /** Removes a node. If it is the leader, it first hands over, and the new leader removes it. */
@@ -335,16 +332,15 @@ public final class MembershipChanges {
     var _ =
         unsettled
             .isStillMember(handle.node())
-            .thenAccept(
-                member -> {
-                  if (member) {
-                    result.complete(
-                        new Outcome.Fail(
-                            FailReason.ENGINE, Explanation.REMOVAL_ROLLED_BACK.of(handle.node())));
-                  } else {
-                    retireUnlessJoining(id, handle, LEADER_LIMIT_MS, result);
-                  }
-                });
+            .thenAccept(member -> {
+              if (member) {
+                result.complete(
+                    new Outcome.Fail(
+                        FailReason.ENGINE, Explanation.REMOVAL_ROLLED_BACK.of(handle.node())));
+              } else {
+                retireUnlessJoining(id, handle, LEADER_LIMIT_MS, result);
+              }
+            });
   }
 
   /**
@@ -375,17 +371,15 @@ public final class MembershipChanges {
   private void setFilesAside(NodeHandle handle, CompletableFuture<Outcome> result) {
     handle
         .filesFree()
-        .whenComplete(
-            (free, closeError) -> {
-              try {
-                processes.setFilesAside(handle.node());
-                result.complete(Outcome.Ok.PLAIN);
-              } catch (IOException e) {
-                LOG.debug("The files of {} could not be deleted", handle.node(), e);
-                result.complete(
-                    new Outcome.Ok(Explanation.FILES_NOT_DELETED.of(Outcomes.reasonOf(e))));
-              }
-            });
+        .whenComplete((free, closeError) -> {
+          try {
+            processes.setFilesAside(handle.node());
+            result.complete(Outcome.Ok.PLAIN);
+          } catch (IOException e) {
+            LOG.debug("The files of {} could not be deleted", handle.node(), e);
+            result.complete(new Outcome.Ok(Explanation.FILES_NOT_DELETED.of(Outcomes.reasonOf(e))));
+          }
+        });
   }
 
   /**
@@ -413,12 +407,11 @@ public final class MembershipChanges {
       var _ =
           unsettled
               .isStillMember(handle.node())
-              .thenAccept(
-                  member -> {
-                    if (!member && !handle.isRemoved()) {
-                      retireNode(EARLIER_RUN, handle, new CompletableFuture<>());
-                    }
-                  });
+              .thenAccept(member -> {
+                if (!member && !handle.isRemoved()) {
+                  retireNode(EARLIER_RUN, handle, new CompletableFuture<>());
+                }
+              });
     }
   }
 
@@ -436,13 +429,12 @@ public final class MembershipChanges {
   public CompletableFuture<Outcome> replace(CommandId id, NodeId node, NodeId with) {
     return context
         .unlessRefused(new OperatorCommand.ReplaceNode(node, with), () -> add(id, with))
-        .thenCompose(
-            added -> {
-              if (!(added instanceof Outcome.Ok)) {
-                return CompletableFuture.completedFuture(added);
-              }
-              context.effects.recordChange(id, Explanation.DID_ADD, with);
-              return context.call(() -> remove(id, node));
-            });
+        .thenCompose(added -> {
+          if (!(added instanceof Outcome.Ok)) {
+            return CompletableFuture.completedFuture(added);
+          }
+          context.effects.recordChange(id, Explanation.DID_ADD, with);
+          return context.call(() -> remove(id, node));
+        });
   }
 }

@@ -174,12 +174,11 @@ public final class NodeProcesses implements ProcessControl {
     CompletableFuture<Void> before = handle.filesFree();
     // The next start waits until this one has opened the files, or has failed.
     handle.holdFilesUntil(opening);
-    before.whenComplete(
-        (free, closeError) ->
-            Thread.ofPlatform()
-                .name("start-" + handle.node())
-                .daemon(true)
-                .start(() -> openAndJoin(attempt)));
+    before.whenComplete((free, closeError) ->
+        Thread.ofPlatform()
+            .name("start-" + handle.node())
+            .daemon(true)
+            .start(() -> openAndJoin(attempt)));
     return result;
   }
 
@@ -362,11 +361,10 @@ public final class NodeProcesses implements ProcessControl {
     Topology left = topology.withoutRunning(handle.node());
     Optional<NodeProcess> heir =
         context.runningNodes().stream()
-            .filter(
-                other ->
-                    other != handle
-                        && other.report().role() == Role.FOLLOWER
-                        && topology.isLinked(handle.node(), other.node()))
+            .filter(other ->
+                other != handle
+                    && other.report().role() == Role.FOLLOWER
+                    && topology.isLinked(handle.node(), other.node()))
             .max(
                 Comparator.comparing((NodeHandle other) -> left.canReachQuorum(other.node()))
                     .thenComparing(other -> topology.intactCopies().contains(other.node()))
@@ -379,12 +377,11 @@ public final class NodeProcesses implements ProcessControl {
     return heir.get()
         .acquireLeadership()
         .orTimeout(context.config.electionTimeoutMs() * 2L, TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (over, error) -> {
-              if (error == null || !Outcomes.isRefused(error)) {
-                context.effects.recordChange(cause, Explanation.DID_HAND_OVER, asked);
-              }
-            });
+        .whenComplete((over, error) -> {
+          if (error == null || !Outcomes.isRefused(error)) {
+            context.effects.recordChange(cause, Explanation.DID_HAND_OVER, asked);
+          }
+        });
   }
 
   /** Ends a node that is no longer a member, and its faults. */
@@ -417,19 +414,18 @@ public final class NodeProcesses implements ProcessControl {
   @Override
   public CompletableFuture<Outcome> restart(CommandId id, NodeHandle handle, long pauseMs) {
     return stop(id, handle)
-        .thenCompose(
-            stopped -> {
-              if (!(stopped instanceof Outcome.Ok)) {
-                return CompletableFuture.completedFuture(stopped);
-              }
-              CompletableFuture<Outcome> started = new CompletableFuture<>();
-              context.schedule(
-                  pauseMs,
-                  () ->
-                      startManually(id, handle)
-                          .whenComplete((outcome, error) -> started.complete(outcome)));
-              return started;
-            });
+        .thenCompose(stopped -> {
+          if (!(stopped instanceof Outcome.Ok)) {
+            return CompletableFuture.completedFuture(stopped);
+          }
+          CompletableFuture<Outcome> started = new CompletableFuture<>();
+          context.schedule(
+              pauseMs,
+              () ->
+                  startManually(id, handle)
+                      .whenComplete((outcome, error) -> started.complete(outcome)));
+          return started;
+        });
   }
 
   /** Thrown when a node's files are damaged. It does not take part until they are repaired. */

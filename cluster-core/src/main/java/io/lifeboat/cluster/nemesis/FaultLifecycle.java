@@ -189,11 +189,10 @@ public final class FaultLifecycle {
   public CompletableFuture<Outcome> revert(String id, CommandId cause) {
     return ledger
         .find(id)
-        .map(
-            fault -> {
-              context.effects.recordChange(cause, Explanation.DID_REVERT);
-              return outcomeOf(revert(fault, cause));
-            })
+        .map(fault -> {
+          context.effects.recordChange(cause, Explanation.DID_REVERT);
+          return outcomeOf(revert(fault, cause));
+        })
         .orElseGet(() -> Outcomes.fail(FailReason.NOTHING_TO_DO, Explanation.NO_SUCH_FAULT, id));
   }
 

@@ -322,13 +322,12 @@ public final class ClusterNetwork {
   public NetworkMap map() {
     Set<NetworkMap.Entry> entries = new HashSet<>();
     Set<Link> faulty = new HashSet<>();
-    addresses.forEach(
-        (from, address) -> {
-          entries.add(new NetworkMap.Entry(from, address.host(), address.port(), isRefusing(from)));
-          addresses.keySet().stream()
-              .filter(to -> !to.equals(from) && !isFaultFree(from, to))
-              .forEach(to -> faulty.add(new Link(from, to)));
-        });
+    addresses.forEach((from, address) -> {
+      entries.add(new NetworkMap.Entry(from, address.host(), address.port(), isRefusing(from)));
+      addresses.keySet().stream()
+          .filter(to -> !to.equals(from) && !isFaultFree(from, to))
+          .forEach(to -> faulty.add(new Link(from, to)));
+    });
     return new NetworkMap(entries, matrix.cutLinks(), faulty, refusedLinks);
   }
 
@@ -382,17 +381,15 @@ public final class ClusterNetwork {
     Set<Link> links = new HashSet<>(refusedLinks);
     matrix
         .disturbances()
-        .forEach(
-            (link, faults) -> {
-              if (faults.stream()
-                  .anyMatch(
-                      fault ->
-                          fault.hold()
-                              || fault.effect().cut()
-                              || fault.effect().lossPercent() >= UNRELIABLE_LOSS_PERCENT)) {
-                links.add(link);
-              }
-            });
+        .forEach((link, faults) -> {
+          if (faults.stream()
+              .anyMatch(fault ->
+                  fault.hold()
+                      || fault.effect().cut()
+                      || fault.effect().lossPercent() >= UNRELIABLE_LOSS_PERCENT)) {
+            links.add(link);
+          }
+        });
     return links;
   }
 

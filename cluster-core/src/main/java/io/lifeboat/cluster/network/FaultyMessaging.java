@@ -68,12 +68,11 @@ public final class FaultyMessaging implements MessagingService {
         () ->
             endpoint
                 .sendAsync(address, type, payload)
-                .whenComplete(
-                    (sent, error) -> {
-                      if (error != null) {
-                        network.counters().countUnanswered(self, to);
-                      }
-                    });
+                .whenComplete((sent, error) -> {
+                  if (error != null) {
+                    network.counters().countUnanswered(self, to);
+                  }
+                });
     if (!network.transmit(
         new MessageEnvelope(
             self, to, network.classifier().classify(type, payload), false, payload.length),
@@ -204,14 +203,13 @@ public final class FaultyMessaging implements MessagingService {
       return network.timeoutFuture(call.remainingMs());
     }
     network.scheduleTimeout(result, call.remainingMs());
-    return result.whenComplete(
-        (late, tooLate) -> {
-          if (tooLate == null) {
-            recordRoundTrip(call);
-          } else {
-            recordTimeout(to, false);
-          }
-        });
+    return result.whenComplete((late, tooLate) -> {
+      if (tooLate == null) {
+        recordRoundTrip(call);
+      } else {
+        recordTimeout(to, false);
+      }
+    });
   }
 
   /**

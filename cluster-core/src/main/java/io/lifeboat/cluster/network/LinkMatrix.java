@@ -32,14 +32,13 @@ public final class LinkMatrix {
       rule.links().forEach(link -> byLink.computeIfAbsent(link, l -> new ArrayList<>()).add(rule));
     }
     Set<Link> wholeCuts = new HashSet<>();
-    byLink.forEach(
-        (link, some) -> {
-          boolean isCut = some.stream().anyMatch(LinkFaultRule::isFullCut);
-          states.put(link, new State(isCut, List.copyOf(some)));
-          if (isCut) {
-            wholeCuts.add(link);
-          }
-        });
+    byLink.forEach((link, some) -> {
+      boolean isCut = some.stream().anyMatch(LinkFaultRule::isFullCut);
+      states.put(link, new State(isCut, List.copyOf(some)));
+      if (isCut) {
+        wholeCuts.add(link);
+      }
+    });
     this.cut = Set.copyOf(wholeCuts);
   }
 
@@ -87,17 +86,16 @@ public final class LinkMatrix {
   /** The effects on each link, except complete cuts. */
   public Map<Link, List<LinkDisturbance>> disturbances() {
     Map<Link, List<LinkDisturbance>> found = new LinkedHashMap<>();
-    states.forEach(
-        (link, state) -> {
-          List<LinkDisturbance> some =
-              state.rules().stream()
-                  .filter(rule -> !rule.isFullCut())
-                  .map(LinkFaultRule::disturbance)
-                  .toList();
-          if (!some.isEmpty()) {
-            found.put(link, some);
-          }
-        });
+    states.forEach((link, state) -> {
+      List<LinkDisturbance> some =
+          state.rules().stream()
+              .filter(rule -> !rule.isFullCut())
+              .map(LinkFaultRule::disturbance)
+              .toList();
+      if (!some.isEmpty()) {
+        found.put(link, some);
+      }
+    });
     return found;
   }
 

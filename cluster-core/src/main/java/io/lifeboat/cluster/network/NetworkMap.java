@@ -28,11 +28,10 @@ public record NetworkMap(
   public NetworkMap withRefusingEndpoint(NodeId endpoint) {
     return new NetworkMap(
         endpoints.stream()
-            .map(
-                each ->
-                    each.endpoint().equals(endpoint)
-                        ? new Entry(endpoint, each.host(), each.port(), true)
-                        : each)
+            .map(each ->
+                each.endpoint().equals(endpoint)
+                    ? new Entry(endpoint, each.host(), each.port(), true)
+                    : each)
             .collect(Collectors.toSet()),
         cut,
         disturbed,

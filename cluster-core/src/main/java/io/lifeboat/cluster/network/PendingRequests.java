@@ -94,12 +94,11 @@ final class PendingRequests {
   }
 
   private void failAll(Predicate<Call> which, IOException why) {
-    calls.forEach(
-        (id, call) -> {
-          if (which.test(call)) {
-            fail(id, why);
-          }
-        });
+    calls.forEach((id, call) -> {
+      if (which.test(call)) {
+        fail(id, why);
+      }
+    });
   }
 
   /** How long the checking thread may wait for other work, at least a millisecond. */
@@ -116,13 +115,12 @@ final class PendingRequests {
     // The next check is scheduled before the search, so that a request added meanwhile is found by
     // one of the two.
     nextLook.set(now + LOOK_NANOS);
-    calls.forEach(
-        (id, call) -> {
-          if (call.deadline <= now) {
-            fail(id, new TimeoutException("no answer in " + call.timeoutMs + " ms"));
-          } else {
-            nextLook.accumulateAndGet(call.deadline, Math::min);
-          }
-        });
+    calls.forEach((id, call) -> {
+      if (call.deadline <= now) {
+        fail(id, new TimeoutException("no answer in " + call.timeoutMs + " ms"));
+      } else {
+        nextLook.accumulateAndGet(call.deadline, Math::min);
+      }
+    });
   }
 }

@@ -254,13 +254,12 @@ public final class TcpEndpoint {
         (frame, from) ->
             handler
                 .apply(from.peer(), frame.payload())
-                .whenComplete(
-                    (answer, error) ->
-                        sendResponse(
-                            from,
-                            error == null
-                                ? Frame.response(frame.id(), answer)
-                                : Frame.refusal(Frame.Kind.FAILED, frame.id()))));
+                .whenComplete((answer, error) ->
+                    sendResponse(
+                        from,
+                        error == null
+                            ? Frame.response(frame.id(), answer)
+                            : Frame.refusal(Frame.Kind.FAILED, frame.id()))));
   }
 
   void unregisterHandler(String type) {

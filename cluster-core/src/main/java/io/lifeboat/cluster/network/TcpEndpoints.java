@@ -62,18 +62,17 @@ public final class TcpEndpoints {
 
   /** Connects each endpoint to all running nodes, unless it is connected. */
   public void connectAll(ClusterNetwork network) {
-    tcp.forEach(
-        (self, wire) -> {
-          for (NodeId other : network.endpoints()) {
-            if (!other.equals(self)
-                && !other.isClient()
-                && !network.isRefusing(self)
-                && !network.isRefusing(other)
-                && !network.isLinkRefused(self, other)) {
-              wire.connect(network.address(other));
-            }
-          }
-        });
+    tcp.forEach((self, wire) -> {
+      for (NodeId other : network.endpoints()) {
+        if (!other.equals(self)
+            && !other.isClient()
+            && !network.isRefusing(self)
+            && !network.isRefusing(other)
+            && !network.isLinkRefused(self, other)) {
+          wire.connect(network.address(other));
+        }
+      }
+    });
   }
 
   /**
@@ -90,15 +89,14 @@ public final class TcpEndpoints {
             : new TlsProtection(NodeId.CLIENT, credentials, network::endpointAt, refusal -> {}));
     return stranger
         .request(network.address(node), "knock", new byte[0], PROBE_TIMEOUT_MS, Runnable::run)
-        .handle(
-            (answer, error) -> {
-              stranger.close();
-              return switch (error) {
-                case MessagingException.NoRemoteHandler _ -> true;
-                case RefusedException refused when refused.reason() != null -> false;
-                default -> throw new CompletionException(error);
-              };
-            });
+        .handle((answer, error) -> {
+          stranger.close();
+          return switch (error) {
+            case MessagingException.NoRemoteHandler _ -> true;
+            case RefusedException refused when refused.reason() != null -> false;
+            default -> throw new CompletionException(error);
+          };
+        });
   }
 
   /** Opens another port. */

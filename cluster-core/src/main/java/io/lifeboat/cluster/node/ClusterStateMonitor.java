@@ -80,10 +80,9 @@ final class ClusterStateMonitor {
         Membership.of(new MemberConfiguration(configuration.index(), members))
             .withChange(context.memberChange()),
         leader
-            .map(
-                node ->
-                    new ElectionWinner(
-                        node, context.highestLeaderTerm(), context.hasReadyLeader(), false))
+            .map(node ->
+                new ElectionWinner(
+                    node, context.highestLeaderTerm(), context.hasReadyLeader(), false))
             .orElse(null),
         Connectivity.FULL
             .withOnlyCut(context.network.matrix().cutLinks())
@@ -96,10 +95,9 @@ final class ClusterStateMonitor {
       Membership members, Optional<NodeId> leader) {
     return leader
         .map(members.reported()::get)
-        .or(
-            () ->
-                members.reported().values().stream()
-                    .max(Comparator.comparingLong(MemberConfiguration::index)))
+        .or(() ->
+            members.reported().values().stream()
+                .max(Comparator.comparingLong(MemberConfiguration::index)))
         .orElse(MemberConfiguration.NONE);
   }
 

@@ -68,9 +68,8 @@ public final class CommandEffects {
       return outcome;
     }
     return changes.entrySet().stream()
-        .map(
-            each ->
-                each.getValue().isEmpty() ? each.getKey().of() : each.getKey().of(each.getValue()))
+        .map(each ->
+            each.getValue().isEmpty() ? each.getKey().of() : each.getKey().of(each.getValue()))
         .reduce((first, then) -> Explanation.DID_BOTH.of(first, then))
         .<Outcome>map(
             done -> new Outcome.Info(Explanation.PARTLY_DONE.of(done, outcome.explanation())))

@@ -87,12 +87,11 @@ public final class SecurityPolicy {
 
   /** Renews all identities, and returns their owners. */
   public List<NodeId> renew() throws IOException {
-    change(
-        each -> {
-          for (NodeId endpoint : endpoints()) {
-            each.renew(endpoint);
-          }
-        });
+    change(each -> {
+      for (NodeId endpoint : endpoints()) {
+        each.renew(endpoint);
+      }
+    });
     return endpoints();
   }
 
@@ -140,17 +139,14 @@ public final class SecurityPolicy {
 
   /** Receives a refusal from either end of a connection. Callable from any thread. */
   public void onConnectionRefused(Fact.ConnectionRefused refusal) {
-    context.run(
-        () -> {
-          long now = context.facts.nowMicros();
-          Long last = reportedMicros.get(refusal);
-          if (enabled
-              && (last == null || now - last > REPEAT_MICROS)
-              && !isTransient(refusal, now)) {
-            reportedMicros.put(refusal, now);
-            context.publish(refusal, null);
-          }
-        });
+    context.run(() -> {
+      long now = context.facts.nowMicros();
+      Long last = reportedMicros.get(refusal);
+      if (enabled && (last == null || now - last > REPEAT_MICROS) && !isTransient(refusal, now)) {
+        reportedMicros.put(refusal, now);
+        context.publish(refusal, null);
+      }
+    });
   }
 
   private boolean isTransient(Fact.ConnectionRefused refusal, long now) {

@@ -71,11 +71,10 @@ public final class SilentProcessMonitor {
 
   /** Continues the silent processes. A later check shows whether that has helped. */
   public void resumeAll() {
-    watches.forEach(
-        (process, watch) -> {
-          if (watch.reported) {
-            process.unfreeze();
-          }
-        });
+    watches.forEach((process, watch) -> {
+      if (watch.reported) {
+        process.unfreeze();
+      }
+    });
   }
 }

@@ -93,11 +93,10 @@ public final class Agent {
       processes.put(process, started);
       started
           .exit()
-          .thenAccept(
-              reason -> {
-                processes.remove(process);
-                send(new AgentMessage.Ended(process, reason));
-              });
+          .thenAccept(reason -> {
+            processes.remove(process);
+            send(new AgentMessage.Ended(process, reason));
+          });
     } catch (IOException e) {
       send(new AgentMessage.Ended(process, Outcomes.reasonOf(e)));
     }

@@ -73,11 +73,10 @@ public final class ChildProcess {
     lines
         .thenCompose(read -> process.onExit())
         .thenCompose(ended -> errors.completeOnTimeout(null, 1, TimeUnit.SECONDS))
-        .thenRun(
-            () -> {
-              input.close();
-              exit.complete(new Exit(process.exitValue(), lastError));
-            });
+        .thenRun(() -> {
+          input.close();
+          exit.complete(new Exit(process.exitValue(), lastError));
+        });
   }
 
   private static CompletableFuture<?> read(

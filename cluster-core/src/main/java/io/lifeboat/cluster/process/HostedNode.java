@@ -142,15 +142,13 @@ final class HostedNode implements LeaderListener {
     }
     CompletableFuture.completedFuture(request)
         .thenCompose(this::handleRequest)
-        .whenComplete(
-            (result, error) -> {
-              console.send(
-                  error == null
-                      ? new FromNode.Answer(id, LineJson.write(result))
-                      : new FromNode.Failed(
-                          id, RequestFailure.of(error), Outcomes.reasonOf(error)));
-              answered.complete(null);
-            });
+        .whenComplete((result, error) -> {
+          console.send(
+              error == null
+                  ? new FromNode.Answer(id, LineJson.write(result))
+                  : new FromNode.Failed(id, RequestFailure.of(error), Outcomes.reasonOf(error)));
+          answered.complete(null);
+        });
   }
 
   private static boolean stopsNode(String fault) {
@@ -160,11 +158,10 @@ final class HostedNode implements LeaderListener {
   }
 
   private void exitBroken(Phrase reason) {
-    effectReported.thenRun(
-        () -> {
-          console.send(new FromNode.Broken(reason));
-          console.exit(1);
-        });
+    effectReported.thenRun(() -> {
+      console.send(new FromNode.Broken(reason));
+      console.exit(1);
+    });
   }
 
   private CompletableFuture<?> handleRequest(NodeRequest request) {

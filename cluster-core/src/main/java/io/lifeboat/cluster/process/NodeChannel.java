@@ -65,16 +65,14 @@ final class NodeChannel {
             context.quota.nodeHeapBytes(),
             line -> receive(LineJson.read(line, FromNode.class)));
     exit = process.exit().thenApply(reason -> Objects.requireNonNullElse(broken, reason));
-    exit.thenAccept(
-        reason -> {
-          opened.completeExceptionally(new ExplainedIOException(reason));
-          asked
-              .values()
-              .forEach(
-                  answer ->
-                      answer.completeExceptionally(
-                          new ExplainedIOException(Explanation.PROCESS_ENDED.of())));
-        });
+    exit.thenAccept(reason -> {
+      opened.completeExceptionally(new ExplainedIOException(reason));
+      asked
+          .values()
+          .forEach(answer ->
+              answer.completeExceptionally(
+                  new ExplainedIOException(Explanation.PROCESS_ENDED.of())));
+    });
   }
 
   void send(ToNode message) {

@@ -90,12 +90,11 @@ public final class ProcessNodeFactory implements NodeFactory {
       other.awaitReady();
     }
     Binding binding =
-        host.map(
-                there ->
-                    new Binding(
-                        there.address(),
-                        there.basePort() + handle.node().number(),
-                        Binding.LOOPBACK.secret()))
+        host.map(there ->
+                new Binding(
+                    there.address(),
+                    there.basePort() + handle.node().number(),
+                    Binding.LOOPBACK.secret()))
             .orElse(Binding.LOOPBACK);
     if (host.isPresent()) {
       return open(handle, cause, whenDead, machine, binding);
@@ -155,11 +154,10 @@ public final class ProcessNodeFactory implements NodeFactory {
           : new ExplainedIOException(Explanation.NO_ANSWER_IN_SECONDS.of(OPEN_SECONDS), e);
     }
     lines.put(channel, machine);
-    channel.exit.thenAccept(
-        reason -> {
-          lines.remove(channel);
-          whenDead.accept(reason);
-        });
+    channel.exit.thenAccept(reason -> {
+      lines.remove(channel);
+      whenDead.accept(reason);
+    });
     return process;
   }
 
@@ -208,12 +206,11 @@ public final class ProcessNodeFactory implements NodeFactory {
     hosts
         .values()
         .forEach(host -> host.measureClock().ifPresent(clock -> context.publish(clock, null)));
-    lines.forEach(
-        (channel, machine) -> {
-          if (machine instanceof RemoteMachine && machine.isResponding()) {
-            channel.send(new ToNode.Clock(originNanos + machine.clockOffsetNanos()));
-          }
-        });
+    lines.forEach((channel, machine) -> {
+      if (machine instanceof RemoteMachine && machine.isResponding()) {
+        channel.send(new ToNode.Clock(originNanos + machine.clockOffsetNanos()));
+      }
+    });
   }
 
   @Override

@@ -46,16 +46,14 @@ final class RemoteMachine implements Machine {
     agent
         .join()
         .onExit()
-        .thenAccept(
-            exit -> {
-              ready.completeExceptionally(
-                  new ExplainedIOException(exit.describeSshFailure(host.name())));
-              processes
-                  .values()
-                  .forEach(
-                      each ->
-                          each.exit().complete(Explanation.HOST_CONNECTION_ENDED.of(host.name())));
-            });
+        .thenAccept(exit -> {
+          ready.completeExceptionally(
+              new ExplainedIOException(exit.describeSshFailure(host.name())));
+          processes
+              .values()
+              .forEach(
+                  each -> each.exit().complete(Explanation.HOST_CONNECTION_ENDED.of(host.name())));
+        });
   }
 
   void awaitReady() throws IOException {

@@ -48,16 +48,15 @@ record RemoteMarkedState(NodeChannel channel, long mark, long bytes) implements 
     var _ =
         channel
             .request(next, KeyValueEntry[].class, limitSeconds())
-            .whenCompleteAsync(
-                (page, error) -> {
-                  if (error != null) {
-                    all.completeExceptionally(error);
-                  } else if (page.length == 0) {
-                    all.complete(entries);
-                  } else {
-                    Stream.of(page).forEach(each -> entries.put(each.key(), each.entry()));
-                    readPages(leaves, entries, all);
-                  }
-                });
+            .whenCompleteAsync((page, error) -> {
+              if (error != null) {
+                all.completeExceptionally(error);
+              } else if (page.length == 0) {
+                all.complete(entries);
+              } else {
+                Stream.of(page).forEach(each -> entries.put(each.key(), each.entry()));
+                readPages(leaves, entries, all);
+              }
+            });
   }
 }

@@ -41,14 +41,13 @@ final class ReplicaReporter {
 
   void sendChangedValues() {
     try {
-      watched.replaceAll(
-          (key, sent) -> {
-            Optional<Versioned> now = Optional.ofNullable(probe.get(key));
-            if (!now.equals(sent)) {
-              console.send(new FromNode.Value(key, now.orElse(null)));
-            }
-            return now;
-          });
+      watched.replaceAll((key, sent) -> {
+        Optional<Versioned> now = Optional.ofNullable(probe.get(key));
+        if (!now.equals(sent)) {
+          console.send(new FromNode.Value(key, now.orElse(null)));
+        }
+        return now;
+      });
     } catch (ChangedInMemoryException e) {
       LOG.trace("A damaged replica reports no values", e);
     }

@@ -80,11 +80,10 @@ final class AutoCompaction {
                         ? states.compact(handle.node(), process, Compaction.Extent.ALL_BUT_NEWEST)
                         : CompletableFuture.completedFuture(null),
                 context::run)
-            .exceptionally(
-                error -> {
-                  LOG.debug("{} was not compacted; it is asked again later", handle.node(), error);
-                  return null;
-                });
+            .exceptionally(error -> {
+              LOG.debug("{} was not compacted; it is asked again later", handle.node(), error);
+              return null;
+            });
     asked.put(
         handle.node(),
         new CompactionRequest(handle.generation(), handle.report().appliedIndex(), done));

@@ -76,12 +76,11 @@ record ClientRequests(
             ? result -> writes.recordWrite(key, value, result)
             : writes.recordCall(put, startsEmpty());
     return submitAsOperator(id, put, priority)
-        .thenApply(
-            result -> {
-              ledger.accept(result);
-              scripted.onWrittenByCommand(key);
-              return result;
-            });
+        .thenApply(result -> {
+          ledger.accept(result);
+          scripted.onWrittenByCommand(key);
+          return result;
+        });
   }
 
   /** A kept data directory may have writes of an earlier run, which the audit does not cover. */
@@ -95,14 +94,12 @@ record ClientRequests(
     long began = context.facts.nowMicros();
     return submitTracked(
             "operator", operation, Objects.requireNonNullElse(priority, RequestPriority.NORMAL))
-        .whenComplete(
-            (result, error) -> {
-              if (result instanceof OperationResult.Ok ok) {
-                context.publish(
-                    new Fact.RequestAnswered(id, ok.leader(), context.facts.nowMicros() - began),
-                    id);
-              }
-            });
+        .whenComplete((result, error) -> {
+          if (result instanceof OperationResult.Ok ok) {
+            context.publish(
+                new Fact.RequestAnswered(id, ok.leader(), context.facts.nowMicros() - began), id);
+          }
+        });
   }
 
   private CompletableFuture<OperationResult> submitTracked(
@@ -128,16 +125,14 @@ record ClientRequests(
         writes.recordCall(operation, startsEmpty() && !hasOtherClients);
     return submitTracked("outside", operation, priority)
         .thenCompose(result -> confirmRefusal(operation, result, client::submit))
-        .thenApply(
-            result -> {
-              ledger.accept(result);
-              scripted.onWrittenOutside(operation, result);
-              if (!(result instanceof OperationResult.Fail)
-                  && !operation.hasFailedComparison(result)) {
-                values.onWrittenOutside(operation.key());
-              }
-              return result;
-            });
+        .thenApply(result -> {
+          ledger.accept(result);
+          scripted.onWrittenOutside(operation, result);
+          if (!(result instanceof OperationResult.Fail) && !operation.hasFailedComparison(result)) {
+            values.onWrittenOutside(operation.key());
+          }
+          return result;
+        });
   }
 
   /** Just after its alarm is disarmed, a full store applies a write that it claims to refuse. */
@@ -149,16 +144,15 @@ record ClientRequests(
     }
     return store
         .submit(new Operation.Get(write.key()), CONFIRMATION_MS)
-        .thenApply(
-            read -> {
-              boolean isConfirmed =
-                  read.isRefusedByStore()
-                      || (read instanceof OperationResult.Ok(Versioned entry, _, _)
-                          && (entry == null || !entry.value().equals(value)));
-              return isConfirmed
-                  ? result
-                  : new OperationResult.NotKnown(Outcomes.of(result).explanation());
-            });
+        .thenApply(read -> {
+          boolean isConfirmed =
+              read.isRefusedByStore()
+                  || (read instanceof OperationResult.Ok(Versioned entry, _, _)
+                      && (entry == null || !entry.value().equals(value)));
+          return isConfirmed
+              ? result
+              : new OperationResult.NotKnown(Outcomes.of(result).explanation());
+        });
   }
 
   CompletableFuture<OperationResult> auditRead(Operation read, long timeoutMs) {

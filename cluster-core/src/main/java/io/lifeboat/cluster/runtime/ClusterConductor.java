@@ -80,89 +80,85 @@ final class ClusterConductor implements AutoCloseable {
   /** Starts every node and the load; completes when every node has joined. */
   CompletableFuture<Void> startAll() {
     CompletableFuture<Void> all = new CompletableFuture<>();
-    threads.conductor.execute(
-        () -> {
-          try {
-            components.security.setEnabled(
-                config.tolerance().isSecure() && !config.engine().isExternal());
-            components.context.data.storeTolerance(config.tolerance());
-            if (components.context.data.hasBackupSchedule()) {
-              components.switchesOn.add(SwitchName.SCHEDULED_BACKUP);
+    threads.conductor.execute(() -> {
+      try {
+        components.security.setEnabled(
+            config.tolerance().isSecure() && !config.engine().isExternal());
+        components.context.data.storeTolerance(config.tolerance());
+        if (components.context.data.hasBackupSchedule()) {
+          components.switchesOn.add(SwitchName.SCHEDULED_BACKUP);
+        }
+      } catch (IOException e) {
+        all.completeExceptionally(e);
+        return;
+      }
+      components.membership.finishEarlierRemovals();
+      CompletableFuture<?>[] starting =
+          components.context.nodeHandles().stream()
+              .map(handle ->
+                  components
+                      .processes
+                      .start(handle, null)
+                      .exceptionally(NodeProcesses::ignoreIfSuperseded))
+              .toArray(CompletableFuture[]::new);
+      threads.scheduleEvery(
+          LEVELS_MS, components.idleMode.throttled(components.sampler::sampleLevels));
+      threads.scheduleEvery(
+          LEVELS_MS, components.idleMode.whileThrottled(components.sampler::sampleContacts));
+      threads.scheduleEvery(AVAILABILITY_MS, components.gateway::checkAvailability);
+      threads.scheduleEvery(
+          AVAILABILITY_MS, components.idleMode.throttled(components.gateway::expire));
+      threads.scheduleEvery(FIGURES_MS, components.idleMode::check);
+      threads.scheduleEvery(FIGURES_MS, BATCH_BEFORE_FIGURES_MS, components.workload::sendBatch);
+      threads.scheduleEvery(
+          DegradationController.TICK_MS,
+          components.idleMode.throttled(components.degradation::tick));
+      threads.scheduleEvery(FIGURES_MS, components.sampler::sampleMetrics);
+      threads.scheduleEvery(HISTORY_MS, components.judge::report);
+      threads.scheduleEvery(
+          DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, components.sampler::sampleDigests);
+      threads.scheduleEvery(DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, components.values::sample);
+      if (components.context.engine.has(Engine.Capability.JOURNAL)
+          && config.hosting().placement() != Placement.HOSTS) {
+        // Without a journal, a node that cannot write stops, and reports why.
+        threads.scheduleEvery(
+            LEVELS_MS,
+            components.idleMode.throttled(
+                () -> components.disks.sample(components.context.facts.nowMicros())));
+      }
+      ExternalParts external = components.external;
+      if (external != null) {
+        threads.scheduleEvery(LEVELS_MS, external.members()::reconcile);
+      }
+      threads.scheduleEvery(CARE_MS, components.scans::startIfDue);
+      threads.scheduleEvery(CARE_MS, components.states::tick);
+      threads.scheduleEvery(CARE_MS, components.autoRepair::tick);
+      threads.scheduleEvery(CARE_MS, components.compaction::tick);
+      threads.scheduleEvery(CARE_MS, components.scripted::tick);
+      threads.scheduleEvery(CARE_MS, components.memory::tick);
+      threads.scheduleEvery(DIGESTS_MS, components.sampler::sampleQuota);
+      threads.scheduleEvery(DIGESTS_MS, components.sampler::sampleSuspicions);
+      threads.scheduleEvery(COMPARISON_MS, components.comparison::tick);
+      components.backups.start();
+      threads.scheduleEvery(BACKUPS_MS, components.backups::tick);
+      components.context.publish(new Fact.WorkloadChanged(config.workload()), null);
+      components.switchesOn.stream()
+          .sorted()
+          .forEach(on -> components.context.publish(new Fact.SwitchChanged(on, true), null));
+      components.context.publish(new Fact.ToleranceChanged(config.tolerance()), null);
+      components.degradation.setStrategies(config.strategies());
+      threads.scheduleEvery(DIGESTS_MS, components.security::report);
+      threads.scheduleEvery(DIGESTS_MS, components.nodes::sample);
+      threads.scheduleEvery(DIGESTS_MS, components.silent::check);
+      CompletableFuture.allOf(starting)
+          .whenComplete((done, error) -> {
+            if (error == null) {
+              all.complete(null);
+            } else {
+              all.completeExceptionally(Futures.unwrap(error));
             }
-          } catch (IOException e) {
-            all.completeExceptionally(e);
-            return;
-          }
-          components.membership.finishEarlierRemovals();
-          CompletableFuture<?>[] starting =
-              components.context.nodeHandles().stream()
-                  .map(
-                      handle ->
-                          components
-                              .processes
-                              .start(handle, null)
-                              .exceptionally(NodeProcesses::ignoreIfSuperseded))
-                  .toArray(CompletableFuture[]::new);
-          threads.scheduleEvery(
-              LEVELS_MS, components.idleMode.throttled(components.sampler::sampleLevels));
-          threads.scheduleEvery(
-              LEVELS_MS, components.idleMode.whileThrottled(components.sampler::sampleContacts));
-          threads.scheduleEvery(AVAILABILITY_MS, components.gateway::checkAvailability);
-          threads.scheduleEvery(
-              AVAILABILITY_MS, components.idleMode.throttled(components.gateway::expire));
-          threads.scheduleEvery(FIGURES_MS, components.idleMode::check);
-          threads.scheduleEvery(
-              FIGURES_MS, BATCH_BEFORE_FIGURES_MS, components.workload::sendBatch);
-          threads.scheduleEvery(
-              DegradationController.TICK_MS,
-              components.idleMode.throttled(components.degradation::tick));
-          threads.scheduleEvery(FIGURES_MS, components.sampler::sampleMetrics);
-          threads.scheduleEvery(HISTORY_MS, components.judge::report);
-          threads.scheduleEvery(
-              DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, components.sampler::sampleDigests);
-          threads.scheduleEvery(DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, components.values::sample);
-          if (components.context.engine.has(Engine.Capability.JOURNAL)
-              && config.hosting().placement() != Placement.HOSTS) {
-            // Without a journal, a node that cannot write stops, and reports why.
-            threads.scheduleEvery(
-                LEVELS_MS,
-                components.idleMode.throttled(
-                    () -> components.disks.sample(components.context.facts.nowMicros())));
-          }
-          ExternalParts external = components.external;
-          if (external != null) {
-            threads.scheduleEvery(LEVELS_MS, external.members()::reconcile);
-          }
-          threads.scheduleEvery(CARE_MS, components.scans::startIfDue);
-          threads.scheduleEvery(CARE_MS, components.states::tick);
-          threads.scheduleEvery(CARE_MS, components.autoRepair::tick);
-          threads.scheduleEvery(CARE_MS, components.compaction::tick);
-          threads.scheduleEvery(CARE_MS, components.scripted::tick);
-          threads.scheduleEvery(CARE_MS, components.memory::tick);
-          threads.scheduleEvery(DIGESTS_MS, components.sampler::sampleQuota);
-          threads.scheduleEvery(DIGESTS_MS, components.sampler::sampleSuspicions);
-          threads.scheduleEvery(COMPARISON_MS, components.comparison::tick);
-          components.backups.start();
-          threads.scheduleEvery(BACKUPS_MS, components.backups::tick);
-          components.context.publish(new Fact.WorkloadChanged(config.workload()), null);
-          components.switchesOn.stream()
-              .sorted()
-              .forEach(on -> components.context.publish(new Fact.SwitchChanged(on, true), null));
-          components.context.publish(new Fact.ToleranceChanged(config.tolerance()), null);
-          components.degradation.setStrategies(config.strategies());
-          threads.scheduleEvery(DIGESTS_MS, components.security::report);
-          threads.scheduleEvery(DIGESTS_MS, components.nodes::sample);
-          threads.scheduleEvery(DIGESTS_MS, components.silent::check);
-          CompletableFuture.allOf(starting)
-              .whenComplete(
-                  (done, error) -> {
-                    if (error == null) {
-                      all.complete(null);
-                    } else {
-                      all.completeExceptionally(Futures.unwrap(error));
-                    }
-                  });
-        });
+          });
+    });
     return all;
   }
 
@@ -228,16 +224,15 @@ final class ClusterConductor implements AutoCloseable {
     components.checksums.close();
     components.degradation.close();
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    threads.conductor.execute(
-        () -> {
-          // A temporary directory is deleted in a moment, so its files need no stored checksums.
-          boolean kept = components.data.isKept();
-          components.context.nodeHandles().stream()
-              .filter(handle -> !handle.isRemoved())
-              .forEach(handle -> components.processes.terminate(handle, NodeStatus.STOPPED, kept));
-          Futures.allOf(components.context.nodeHandles().stream().map(NodeHandle::filesFree))
-              .whenComplete((done, error) -> ended.complete(null));
-        });
+    threads.conductor.execute(() -> {
+      // A temporary directory is deleted in a moment, so its files need no stored checksums.
+      boolean kept = components.data.isKept();
+      components.context.nodeHandles().stream()
+          .filter(handle -> !handle.isRemoved())
+          .forEach(handle -> components.processes.terminate(handle, NodeStatus.STOPPED, kept));
+      Futures.allOf(components.context.nodeHandles().stream().map(NodeHandle::filesFree))
+          .whenComplete((done, error) -> ended.complete(null));
+    });
     components.client.close();
     await(ended, "the nodes' files");
     components.nodes.closeAll();

@@ -75,27 +75,23 @@ final class CommandAudit {
     room.acquireUninterruptibly();
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     result.whenComplete((outcome, error) -> room.release());
-    runAsync(
-        () -> {
-          try {
-            append("requested", requestFields(id, command, actor));
-          } catch (IOException e) {
-            result.complete(
-                new Outcome.Fail(
-                    FailReason.UNSAFE, Explanation.AUDIT_FAILED.of(Outcomes.reasonOf(e))));
-            return;
-          }
-          execution
-              .get()
-              .thenAccept(
-                  outcome -> {
-                    runAsync(
-                        () -> {
-                          logOutcome(id, outcome);
-                          result.complete(outcome);
-                        });
-                  });
-        });
+    runAsync(() -> {
+      try {
+        append("requested", requestFields(id, command, actor));
+      } catch (IOException e) {
+        result.complete(
+            new Outcome.Fail(FailReason.UNSAFE, Explanation.AUDIT_FAILED.of(Outcomes.reasonOf(e))));
+        return;
+      }
+      execution
+          .get()
+          .thenAccept(outcome -> {
+            runAsync(() -> {
+              logOutcome(id, outcome);
+              result.complete(outcome);
+            });
+          });
+    });
     return result;
   }
 

@@ -61,11 +61,10 @@ final class CommandInbox {
     }
     CompletableFuture<Outcome> result = open.add(id);
     try {
-      thread.execute(
-          () -> {
-            free.release();
-            open.track(id, command, handlers.context().members().size(), execute(id, command));
-          });
+      thread.execute(() -> {
+        free.release();
+        open.track(id, command, handlers.context().members().size(), execute(id, command));
+      });
     } catch (RejectedExecutionException e) {
       free.release();
       open.complete(id, new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.of()));

@@ -25,12 +25,11 @@ final class DigestSampler {
   /** The new digests since the last call. */
   List<Fact.ReplicaDigest> sample(Map<NodeId, ? extends ReplicaView> probes) {
     Map<NodeId, Long> last = new HashMap<>();
-    probes.forEach(
-        (node, probe) -> {
-          if (probe.lastIndex() > 0) {
-            last.put(node, probe.lastIndex());
-          }
-        });
+    probes.forEach((node, probe) -> {
+      if (probe.lastIndex() > 0) {
+        last.put(node, probe.lastIndex());
+      }
+    });
     List<Fact.ReplicaDigest> news = new ArrayList<>();
     if (last.isEmpty()) {
       return news;

@@ -171,12 +171,9 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
         new Fact.CommandRequested(id, RecordedValue.of(command), actor, name));
     return audit
         .runAudited(id, command, actor, () -> admit(id, command, actor))
-        .whenComplete(
-            (result, error) ->
-                facts.offer(
-                    FactRecord.CONDUCTOR,
-                    id,
-                    new Fact.CommandCompleted(id, RecordedValue.of(result))));
+        .whenComplete((result, error) ->
+            facts.offer(
+                FactRecord.CONDUCTOR, id, new Fact.CommandCompleted(id, RecordedValue.of(result))));
   }
 
   private CompletionStage<Outcome> admit(CommandId id, Command command, Actor actor) {

@@ -29,15 +29,14 @@ record LogCommands(
         Objects.requireNonNull(context.nodeHandle(command.node()).journal());
     return process
         .readLog(command.fromIndex(), command.count())
-        .handle(
-            (entries, error) -> {
-              if (error != null) {
-                return Outcomes.ofError(error);
-              }
-              context.facts.offer(
-                  command.node().value(), id, new Fact.LogEntries(command.node(), entries));
-              return Outcome.Ok.PLAIN;
-            });
+        .handle((entries, error) -> {
+          if (error != null) {
+            return Outcomes.ofError(error);
+          }
+          context.facts.offer(
+              command.node().value(), id, new Fact.LogEntries(command.node(), entries));
+          return Outcome.Ok.PLAIN;
+        });
   }
 
   CompletableFuture<Outcome> compact(CommandId id, NodeHandle handle) {

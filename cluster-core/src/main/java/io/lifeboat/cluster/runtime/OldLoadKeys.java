@@ -90,17 +90,16 @@ record OldLoadKeys(ClientRequests requests, Executor thread) {
   /** The result has an entry only if the key was deleted. */
   private CompletableFuture<OperationResult> deleteIfWrittenByLoad(String key) {
     return send(new Operation.Get(key))
-        .thenCompose(
-            read -> {
-              if (!(read instanceof OperationResult.Ok(Versioned entry, NodeId node, long term))) {
-                return CompletableFuture.completedFuture(read);
-              }
-              if (entry == null || !VALUE.matcher(entry.value()).matches()) {
-                return CompletableFuture.completedFuture(new OperationResult.Ok(null, node, term));
-              }
-              requests.operations().leaveOut(key);
-              return send(new Operation.Delete(key));
-            });
+        .thenCompose(read -> {
+          if (!(read instanceof OperationResult.Ok(Versioned entry, NodeId node, long term))) {
+            return CompletableFuture.completedFuture(read);
+          }
+          if (entry == null || !VALUE.matcher(entry.value()).matches()) {
+            return CompletableFuture.completedFuture(new OperationResult.Ok(null, node, term));
+          }
+          requests.operations().leaveOut(key);
+          return send(new Operation.Delete(key));
+        });
   }
 
   private CompletableFuture<OperationResult> send(Operation operation) {

@@ -66,16 +66,15 @@ final class OperationChecker implements AutoCloseable {
     }
     waiting.incrementAndGet();
     boolean followsGap = fellBehind;
-    trySubmit(
-        () -> {
-          if (!followsGap) {
-            monitor.add(history.operations(), history.completeUntilMicros());
-            untilMicros = history.completeUntilMicros();
-          }
-          if (waiting.decrementAndGet() == 0) {
-            publishVerdict();
-          }
-        });
+    trySubmit(() -> {
+      if (!followsGap) {
+        monitor.add(history.operations(), history.completeUntilMicros());
+        untilMicros = history.completeUntilMicros();
+      }
+      if (waiting.decrementAndGet() == 0) {
+        publishVerdict();
+      }
+    });
   }
 
   /** Submits a task; false, without running it, when the cluster is closing. */

@@ -52,18 +52,17 @@ record OutsideClients(ClientRequests requests, OutsideWrites writes, AccessRole 
     }
     return requests
         .submitFromOutside(operation, request.priority())
-        .handle(
-            (result, error) -> {
-              if (operation.isWrite()) {
-                writes.end();
-              }
-              if (error != null) {
-                return new ClientAnswer.NotKnown(Outcomes.reasonOf(error));
-              }
-              return operation.hasFailedComparison(result)
-                  ? new ClientAnswer.Refused(Cause.KEY_HAS_VALUE, Explanation.KEY_HAS_VALUE.of())
-                  : toAnswer(result);
-            })
+        .handle((result, error) -> {
+          if (operation.isWrite()) {
+            writes.end();
+          }
+          if (error != null) {
+            return new ClientAnswer.NotKnown(Outcomes.reasonOf(error));
+          }
+          return operation.hasFailedComparison(result)
+              ? new ClientAnswer.Refused(Cause.KEY_HAS_VALUE, Explanation.KEY_HAS_VALUE.of())
+              : toAnswer(result);
+        })
         .minimalCompletionStage();
   }
 

@@ -55,13 +55,10 @@ final class PendingCommands {
 
   /** Follows a command whose handler has returned. Runs on the conductor's thread. */
   void track(CommandId id, Command command, int members, CompletableFuture<Outcome> handled) {
-    handled.whenComplete(
-        (outcome, error) ->
-            complete(
-                id,
-                error == null
-                    ? outcome
-                    : new Outcome.Info(Explanation.COMMAND_INTERRUPTED.of(error))));
+    handled.whenComplete((outcome, error) ->
+        complete(
+            id,
+            error == null ? outcome : new Outcome.Info(Explanation.COMMAND_INTERRUPTED.of(error))));
     PendingCommand waiting = open.get(id);
     if (waiting == null) {
       return;
@@ -76,12 +73,11 @@ final class PendingCommands {
    * that have arrived and after the fact that reports the end of the node.
    */
   void onNodeTerminated(NodeId node) {
-    open.forEach(
-        (id, waiting) -> {
-          if (node.equals(waiting.waitsFor)) {
-            scheduleTimeout(id, waiting, 0, Explanation.ENDED_WITHOUT_ANSWER.of(node));
-          }
-        });
+    open.forEach((id, waiting) -> {
+      if (node.equals(waiting.waitsFor)) {
+        scheduleTimeout(id, waiting, 0, Explanation.ENDED_WITHOUT_ANSWER.of(node));
+      }
+    });
   }
 
   private void scheduleTimeout(CommandId id, PendingCommand waiting, long afterMs, Phrase reason) {

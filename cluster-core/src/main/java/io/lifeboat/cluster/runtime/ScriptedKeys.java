@@ -94,24 +94,22 @@ final class ScriptedKeys {
   /** Call this a few times a second. */
   void tick() {
     beginReads()
-        .forEach(
-            (name, key) ->
-                sessions
-                    .submit(new Operation.Get(name), ClusterNetwork.CLIENT_TIMEOUT_MS)
-                    .thenAccept(result -> onRead(name, key, result)));
+        .forEach((name, key) ->
+            sessions
+                .submit(new Operation.Get(name), ClusterNetwork.CLIENT_TIMEOUT_MS)
+                .thenAccept(result -> onRead(name, key, result)));
   }
 
   private synchronized Map<String, Key> beginReads() {
     Map<String, Key> due = new HashMap<>();
-    keys.forEach(
-        (name, key) -> {
-          key.reports = 0;
-          if (key.needsReading && !key.isBeingRead) {
-            key.needsReading = false;
-            key.isBeingRead = true;
-            due.put(name, key);
-          }
-        });
+    keys.forEach((name, key) -> {
+      key.reports = 0;
+      if (key.needsReading && !key.isBeingRead) {
+        key.needsReading = false;
+        key.isBeingRead = true;
+        due.put(name, key);
+      }
+    });
     return due;
   }
 

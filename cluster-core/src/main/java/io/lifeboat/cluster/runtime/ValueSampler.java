@@ -145,11 +145,10 @@ final class ValueSampler {
             replica
                 .probe()
                 .excerpt(new Excerpt.Query(reached, keys, prefixes))
-                .thenApply(
-                    excerpt -> {
-                      answerMicros.add(context.facts.nowMicros() - askedMicros);
-                      return excerpt;
-                    });
+                .thenApply(excerpt -> {
+                  answerMicros.add(context.facts.nowMicros() - askedMicros);
+                  return excerpt;
+                });
         asked.put(replica, answer);
         answers.put(replica.node(), answer);
       }
@@ -196,20 +195,17 @@ final class ValueSampler {
 
   private static KeySample group(String key, Map<NodeId, Excerpt> excerpts) {
     Map<Versioned, List<NodeId>> holders = new LinkedHashMap<>();
-    excerpts.forEach(
-        (node, excerpt) -> {
-          Versioned held = excerpt.values().get(key);
-          if (held != null) {
-            holders.computeIfAbsent(held, _ -> new ArrayList<>()).add(node);
-          }
-        });
+    excerpts.forEach((node, excerpt) -> {
+      Versioned held = excerpt.values().get(key);
+      if (held != null) {
+        holders.computeIfAbsent(held, _ -> new ArrayList<>()).add(node);
+      }
+    });
     return new KeySample(
         key,
         holders.entrySet().stream()
-            .map(
-                each ->
-                    new KeySample.Held(
-                        each.getKey().value(), each.getKey().version(), each.getValue()))
+            .map(each ->
+                new KeySample.Held(each.getKey().value(), each.getKey().version(), each.getValue()))
             .toList());
   }
 }

@@ -89,11 +89,10 @@ record WriteAuditor(
   private CompletableFuture<OperationResult> read(String key) {
     return sessions
         .submit(new Operation.Get(key), READ_TIMEOUT_MS)
-        .thenCompose(
-            answer ->
-                answer instanceof OperationResult.Ok
-                    ? CompletableFuture.completedFuture(answer)
-                    : sessions.submit(new Operation.Get(key), READ_TIMEOUT_MS));
+        .thenCompose(answer ->
+            answer instanceof OperationResult.Ok
+                ? CompletableFuture.completedFuture(answer)
+                : sessions.submit(new Operation.Get(key), READ_TIMEOUT_MS));
   }
 
   /** Reads the keys in batches, so that none waits longer than its time limit. */
@@ -106,16 +105,14 @@ record WriteAuditor(
     int to = Math.min(from + BATCH, keys.size());
     CompletableFuture<?>[] reads =
         keys.subList(from, to).stream()
-            .map(
-                key ->
-                    read(key)
-                        .thenAccept(
-                            answer ->
-                                read.put(
-                                    key,
-                                    answer instanceof OperationResult.Ok ok
-                                        ? new WriteLedger.ReadBack.Found(ok.entry())
-                                        : new WriteLedger.ReadBack.Unreadable())))
+            .map(key ->
+                read(key)
+                    .thenAccept(answer ->
+                        read.put(
+                            key,
+                            answer instanceof OperationResult.Ok ok
+                                ? new WriteLedger.ReadBack.Found(ok.entry())
+                                : new WriteLedger.ReadBack.Unreadable())))
             .toArray(CompletableFuture[]::new);
     CompletableFuture.allOf(reads).thenRunAsync(() -> readBack(keys, to, read, then));
   }

@@ -111,13 +111,12 @@ final class Checks {
 
   private static Shape.Tagged shape() {
     Map<String, Shape.Obj> shapes = new LinkedHashMap<>();
-    KINDS.forEach(
-        (name, kind) ->
-            shapes.put(
-                name,
-                Shape.Obj.of(FileError.THE_CHECK.of(name), Property.word(NAME, List.of(name)))
-                    .with(kind.fields)
-                    .with(List.of(EXPECT))));
+    KINDS.forEach((name, kind) ->
+        shapes.put(
+            name,
+            Shape.Obj.of(FileError.THE_CHECK.of(name), Property.word(NAME, List.of(name)))
+                .with(kind.fields)
+                .with(List.of(EXPECT))));
     return new Shape.Tagged("check", FileError.A_CHECK.of(), NAME, shapes);
   }
 

@@ -80,11 +80,10 @@ final class InFlightCommands {
   /** The nodes whose kill has been submitted, and is not reported yet. */
   Set<NodeId> dyingNodes() {
     return underWay.values().stream()
-        .flatMap(
-            command ->
-                command instanceof NemesisCommand.KillNode kill
-                    ? Stream.of(kill.node())
-                    : Stream.empty())
+        .flatMap(command ->
+            command instanceof NemesisCommand.KillNode kill
+                ? Stream.of(kill.node())
+                : Stream.empty())
         .collect(Collectors.toSet());
   }
 
@@ -101,10 +100,9 @@ final class InFlightCommands {
    */
   private boolean hasConflictWith(Command command) {
     return underWay.values().stream()
-        .anyMatch(
-            other ->
-                (isMembershipChange(command) && isMembershipChange(other))
-                    || (isBackupCommand(command) && isBackupCommand(other)));
+        .anyMatch(other ->
+            (isMembershipChange(command) && isMembershipChange(other))
+                || (isBackupCommand(command) && isBackupCommand(other)));
   }
 
   private static boolean isMembershipChange(Command command) {

@@ -74,12 +74,11 @@ public final class ObjectReader {
   public static Optional<ObjectReader> of(Located value, Shape.Tagged shape, Mistakes mistakes) {
     return open(value, shape.what(), mistakes)
         .findWord(shape.tag(), shape.kinds().keySet())
-        .map(
-            word -> {
-              ObjectReader reader = of(value, ScenarioParser.lookUp(shape.kinds(), word), mistakes);
-              reader.tag = word;
-              return reader;
-            });
+        .map(word -> {
+          ObjectReader reader = of(value, ScenarioParser.lookUp(shape.kinds(), word), mistakes);
+          reader.tag = word;
+          return reader;
+        });
   }
 
   /** An empty object in place of one that was reported. What it lacks is no further mistake. */
@@ -106,10 +105,9 @@ public final class ObjectReader {
     T result = parser.apply(mistakes);
     List<BadScenarioException> all =
         mistakes.all().stream()
-            .map(
-                each ->
-                    new BadScenarioException(
-                        file, each.position().line(), each.position().column(), each.problem()))
+            .map(each ->
+                new BadScenarioException(
+                    file, each.position().line(), each.position().column(), each.problem()))
             .toList();
     if (all.isEmpty()) {
       return result;
@@ -125,18 +123,15 @@ public final class ObjectReader {
     Map<String, Located.Field> known = new LinkedHashMap<>();
     object
         .fields()
-        .forEach(
-            (name, field) -> {
-              if (names.contains(name)) {
-                known.put(name, field);
-              } else {
-                Phrase error =
-                    FileError.UNKNOWN_FIELD_IN.of(PlainLine.abbreviate(name), shape.what());
-                reportUnknown(field.place(), error, name, names);
-                KeywordMatcher.nearest(name, names)
-                    .ifPresent(meant -> known.putIfAbsent(meant, field));
-              }
-            });
+        .forEach((name, field) -> {
+          if (names.contains(name)) {
+            known.put(name, field);
+          } else {
+            Phrase error = FileError.UNKNOWN_FIELD_IN.of(PlainLine.abbreviate(name), shape.what());
+            reportUnknown(field.place(), error, name, names);
+            KeywordMatcher.nearest(name, names).ifPresent(meant -> known.putIfAbsent(meant, field));
+          }
+        });
     return new Located.Obj(object.place(), known);
   }
 
@@ -509,11 +504,10 @@ public final class ObjectReader {
     return required(
             property.name(), (shorthand == null ? FileError.AN_OBJECT : FileError.A_TEXT).of())
         // Here, a mistake in the text can name the field that the user wrote.
-        .filter(
-            value ->
-                shorthand == null
-                    || value instanceof Located.Obj
-                    || findText(property.name(), shorthand.shape(), _ -> true).isPresent())
+        .filter(value ->
+            shorthand == null
+                || value instanceof Located.Obj
+                || findText(property.name(), shorthand.shape(), _ -> true).isPresent())
         .map(value -> of(value, inner, mistakes))
         .orElseGet(() -> standIn(place(), inner, mistakes));
   }

@@ -301,10 +301,9 @@ final class RecoveryState {
     intact.removeAll(damaged);
     Optional<String> missing =
         describeMissingMajority()
-            .or(
-                () ->
-                    describeShortfall(intact)
-                        .map(count -> "No majority with intact files is up: " + count + "."));
+            .or(() ->
+                describeShortfall(intact)
+                    .map(count -> "No majority with intact files is up: " + count + "."));
     if (missing.isPresent()) {
       return missing;
     }

@@ -93,12 +93,9 @@ public final class ScenarioFormat {
     for (Located value : file.list(CHECKS)) {
       Checks.read(value, file.mistakes())
           .filter(check -> checks.putIfAbsent(check.name(), check) != null)
-          .ifPresent(
-              check ->
-                  file.report(
-                      value.place(),
-                      FileError.CHECK_TWICE.of(check.name()),
-                      FileError.EACH_ONCE.of()));
+          .ifPresent(check ->
+              file.report(
+                  value.place(), FileError.CHECK_TWICE.of(check.name()), FileError.EACH_ONCE.of()));
     }
     return List.copyOf(checks.values());
   }

@@ -97,11 +97,10 @@ public final class ScenarioRunner {
               phrase -> wording.apply(config.engine(), phrase),
               untilBroken,
               extraListener instanceof RunListener listener ? listener : null);
-      cluster.subscribe(
-          record -> {
-            run.onFact(record);
-            extraListener.onFact(record);
-          });
+      cluster.subscribe(record -> {
+        run.onFact(record);
+        extraListener.onFact(record);
+      });
       return run.run();
     } finally {
       Closing.within(limits.closeMs(), cluster::close);

@@ -137,12 +137,11 @@ final class StepCommandSubmitter {
     state.onSubmitted(submission.id(), command);
     submission
         .outcome()
-        .whenComplete(
-            (outcome, error) -> {
-              then.accept(error == null ? outcome : new Outcome.Info(Phrase.of(error)));
-              unanswered.decrementAndGet();
-              state.signal();
-            });
+        .whenComplete((outcome, error) -> {
+          then.accept(error == null ? outcome : new Outcome.Info(Phrase.of(error)));
+          unanswered.decrementAndGet();
+          state.signal();
+        });
     return submission.id();
   }
 }

@@ -124,16 +124,15 @@ public final class StepKinds {
 
   private static Shape.Tagged shape(String id, boolean canWait) {
     Map<String, Shape.Obj> shapes = new LinkedHashMap<>();
-    KINDS.forEach(
-        (word, kind) -> {
-          if (canWait || !word.equals(AWAIT_RECOVERY)) {
-            shapes.put(
-                word,
-                Shape.Obj.of(FileError.THE_STEP.of(word), AT, Property.word(DO, List.of(word)))
-                    .with(kind.fields)
-                    .with(canWait ? List.of(EXPECT, WHEN, WHEN_NODE, WITHIN) : List.of(EXPECT)));
-          }
-        });
+    KINDS.forEach((word, kind) -> {
+      if (canWait || !word.equals(AWAIT_RECOVERY)) {
+        shapes.put(
+            word,
+            Shape.Obj.of(FileError.THE_STEP.of(word), AT, Property.word(DO, List.of(word)))
+                .with(kind.fields)
+                .with(canWait ? List.of(EXPECT, WHEN, WHEN_NODE, WITHIN) : List.of(EXPECT)));
+      }
+    });
     return new Shape.Tagged(id, FileError.A_STEP.of(), DO, shapes);
   }
 

@@ -183,10 +183,9 @@ final class StepSequence {
     return recoveries.stream().anyMatch(RecoveryResult::isViolation)
         || (safety.violations() > 0
             && scenario.effectiveChecks().stream()
-                .anyMatch(
-                    check ->
-                        check instanceof Check.Safety(SafetyProperty property)
-                            && safety.finding(property).verdict() == Verdict.BROKEN));
+                .anyMatch(check ->
+                    check instanceof Check.Safety(SafetyProperty property)
+                        && safety.finding(property).verdict() == Verdict.BROKEN));
   }
 
   // Steps

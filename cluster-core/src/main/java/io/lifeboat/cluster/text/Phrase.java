@@ -93,9 +93,8 @@ public record Phrase(Template template, List<Object> arguments) {
   public String toString() {
     return PLACEHOLDER
         .matcher(template.english())
-        .replaceAll(
-            each ->
-                Matcher.quoteReplacement(format(arguments.get(Integer.parseInt(each.group(1))))));
+        .replaceAll(each ->
+            Matcher.quoteReplacement(format(arguments.get(Integer.parseInt(each.group(1))))));
   }
 
   private static String format(Object argument) {

@@ -25,18 +25,17 @@ public final class PlainLine {
     StringBuilder line = new StringBuilder(text.length());
     text.replace("\r\n", "\n")
         .codePoints()
-        .forEach(
-            each -> {
-              if (!isControlCharacter(each)) {
-                line.appendCodePoint(each);
-              } else if (each == '\n' || each == '\t' || each == '\u2028' || each == '\u2029') {
-                line.append(' ');
-              } else if (each < ' ') {
-                line.appendCodePoint(PICTURES + each);
-              } else if (each == DELETE) {
-                line.appendCodePoint(DELETE_PICTURE);
-              }
-            });
+        .forEach(each -> {
+          if (!isControlCharacter(each)) {
+            line.appendCodePoint(each);
+          } else if (each == '\n' || each == '\t' || each == '\u2028' || each == '\u2029') {
+            line.append(' ');
+          } else if (each < ' ') {
+            line.appendCodePoint(PICTURES + each);
+          } else if (each == DELETE) {
+            line.appendCodePoint(DELETE_PICTURE);
+          }
+        });
     return line.toString();
   }
 

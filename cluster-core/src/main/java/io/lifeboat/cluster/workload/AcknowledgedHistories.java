@@ -46,10 +46,9 @@ final class AcknowledgedHistories {
     /** An absent key may have been deleted, so it proves no loss of the writes before a delete. */
     boolean isLossProved(long newest, Set<String> present) {
       return lastWrites.entrySet().stream()
-          .anyMatch(
-              each ->
-                  each.getValue().version > newest
-                      && (!each.getValue().isDelete || present.contains(each.getKey())));
+          .anyMatch(each ->
+              each.getValue().version > newest
+                  && (!each.getValue().isDelete || present.contains(each.getKey())));
     }
 
     long countKept(long newest, Set<String> present) {

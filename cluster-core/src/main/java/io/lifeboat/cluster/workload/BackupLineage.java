@@ -111,13 +111,12 @@ final class BackupLineage {
   Map<String, Long> countMissing(AcknowledgedIndices acknowledged) {
     Content state = stateAt(Long.MAX_VALUE);
     Map<String, Long> counts = new HashMap<>();
-    backups.forEach(
-        (backup, content) -> {
-          Long missing = state.countMissingIn(content, acknowledged);
-          if (missing != null) {
-            counts.put(backup.name(), missing);
-          }
-        });
+    backups.forEach((backup, content) -> {
+      Long missing = state.countMissingIn(content, acknowledged);
+      if (missing != null) {
+        counts.put(backup.name(), missing);
+      }
+    });
     return counts;
   }
 }

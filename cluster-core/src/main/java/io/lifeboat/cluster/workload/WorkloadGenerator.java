@@ -332,16 +332,15 @@ public final class WorkloadGenerator {
     inFlight.incrementAndGet();
     return recorder
         .track(CLIENT, operation, attempt::send)
-        .whenComplete(
-            (result, error) -> {
-              if (operation instanceof Operation.Put(String key, String value)) {
-                ledger.recordWrite(key, value, result);
-              } else if (operation instanceof Operation.Get) {
-                // A read that has waited through a restore need not see what that has replaced.
-                ledger.recordRead(ledger.settledRestores().equals(restores) ? floor : 0, result);
-              }
-              inFlight.decrementAndGet();
-            });
+        .whenComplete((result, error) -> {
+          if (operation instanceof Operation.Put(String key, String value)) {
+            ledger.recordWrite(key, value, result);
+          } else if (operation instanceof Operation.Get) {
+            // A read that has waited through a restore need not see what that has replaced.
+            ledger.recordRead(ledger.settledRestores().equals(restores) ? floor : 0, result);
+          }
+          inFlight.decrementAndGet();
+        });
   }
 
   /**

@@ -354,14 +354,13 @@ public final class WriteLedger {
     Generation after = new Generation(Map.copyOf(revisions), unchangedSince, book);
     after.restoredOver = book.restoredOver;
     after.hasReplacedUnaudited = unaudited > 0;
-    book.accounts.forEach(
-        (key, account) -> {
-          Account next = after.accountOf(key);
-          // A write without an answer may still take effect.
-          next.notKnown = account.notKnown;
-          next.perhaps.addAll(account.perhaps);
-          after.restoredOver += account.acknowledged;
-        });
+    book.accounts.forEach((key, account) -> {
+      Account next = after.accountOf(key);
+      // A write without an answer may still take effect.
+      next.notKnown = account.notKnown;
+      next.perhaps.addAll(account.perhaps);
+      after.restoredOver += account.acknowledged;
+    });
     ifRestored = after;
     restores++;
   }

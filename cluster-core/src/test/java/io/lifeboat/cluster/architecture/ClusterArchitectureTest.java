@@ -70,17 +70,15 @@ final class ClusterArchitectureTest {
                 Set.of(PassesASentence.class)),
             new Guarded(
                 "no cycles of packages", ClusterRules::noCycles, Set.of(Ping.class, Pong.class)))
-        .flatMap(
-            guarded ->
-                Stream.of(
-                    dynamicTest(
-                        guarded.name + ": holds",
-                        () -> guarded.rule.apply(HOUSE).check(HOUSE_CLASSES)),
-                    dynamicTest(
-                        guarded.name + ": finds its canary",
-                        () ->
-                            assertThat(offenders(guarded.rule.apply(CANARY)))
-                                .isEqualTo(names(guarded.canaries)))));
+        .flatMap(guarded ->
+            Stream.of(
+                dynamicTest(
+                    guarded.name + ": holds", () -> guarded.rule.apply(HOUSE).check(HOUSE_CLASSES)),
+                dynamicTest(
+                    guarded.name + ": finds its canary",
+                    () ->
+                        assertThat(offenders(guarded.rule.apply(CANARY)))
+                            .isEqualTo(names(guarded.canaries)))));
   }
 
   @Test
@@ -104,11 +102,10 @@ final class ClusterArchitectureTest {
 
   /** The rules ask for names only: what the house uses need not be read, too. */
   private static JavaClasses bare(Supplier<JavaClasses> importing) {
-    return ArchConfiguration.withThreadLocalScope(
-        configuration -> {
-          configuration.setResolveMissingDependenciesFromClassPath(false);
-          return importing.get();
-        });
+    return ArchConfiguration.withThreadLocalScope(configuration -> {
+      configuration.setResolveMissingDependenciesFromClassPath(false);
+      return importing.get();
+    });
   }
 
   /** The main classes lie next to the test classes. */

@@ -151,11 +151,10 @@ final class RaftModel {
     long term = up.stream().mapToLong(node -> node.term).max().orElse(0) + 1 + random.nextInt(2);
     List<Node> grants =
         up.stream()
-            .filter(
-                voter ->
-                    candidate.lastTerm() > voter.lastTerm()
-                        || (candidate.lastTerm() == voter.lastTerm()
-                            && candidate.last() >= voter.last()))
+            .filter(voter ->
+                candidate.lastTerm() > voter.lastTerm()
+                    || (candidate.lastTerm() == voter.lastTerm()
+                        && candidate.last() >= voter.last()))
             .toList();
     // An old leader that is not needed for the majority may go on, stale.
     List<Node> voting =
@@ -276,22 +275,20 @@ final class RaftModel {
 
   private void append() {
     any(nodes.values().stream().filter(node -> node.leads && node.up).toList())
-        .ifPresent(
-            leader -> {
-              for (int i = random.nextInt(4); i >= 0; i--) {
-                leader.log.add(new Entry(leader.term, ++contents));
-              }
-            });
+        .ifPresent(leader -> {
+          for (int i = random.nextInt(4); i >= 0; i--) {
+            leader.log.add(new Entry(leader.term, ++contents));
+          }
+        });
   }
 
   private void replicate() {
     any(nodes.values().stream().filter(node -> node.leads && node.up).toList())
-        .ifPresent(
-            leader ->
-                any(nodes.values().stream()
-                        .filter(node -> node != leader && node.up && node.term <= leader.term)
-                        .toList())
-                    .ifPresent(follower -> replicate(leader, follower)));
+        .ifPresent(leader ->
+            any(nodes.values().stream()
+                    .filter(node -> node != leader && node.up && node.term <= leader.term)
+                    .toList())
+                .ifPresent(follower -> replicate(leader, follower)));
   }
 
   private void replicate(Node leader, Node follower) {

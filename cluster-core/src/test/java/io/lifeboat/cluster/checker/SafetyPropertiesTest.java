@@ -60,10 +60,9 @@ class SafetyPropertiesTest {
       long chosen = seed;
       List<FactRecord> thinned =
           model.told().stream()
-              .filter(
-                  record ->
-                      !(record.fact() instanceof Fact.Level)
-                          || (record.sequence() * 31 + chosen) % 3 == 0)
+              .filter(record ->
+                  !(record.fact() instanceof Fact.Level)
+                      || (record.sequence() * 31 + chosen) % 3 == 0)
               .toList();
       for (SafetyFinding finding : check(thinned).findings()) {
         assertThat(finding.contradiction()).as("seed %d: %s", seed, finding.describe()).isNull();

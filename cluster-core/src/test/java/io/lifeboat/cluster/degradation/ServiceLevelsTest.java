@@ -43,11 +43,10 @@ class ServiceLevelsTest {
     RequestClass critical = Tables.of(RequestKind.WRITE, RequestPriority.CRITICAL);
     DecisionTable table =
         DecisionTable.of(
-            Tables.policy(
-                request ->
-                    request.equals(critical)
-                        ? Treatment.QUEUED
-                        : request.kind().isWrite() ? Treatment.READ_ONLY : Treatment.FULL));
+            Tables.policy(request ->
+                request.equals(critical)
+                    ? Treatment.QUEUED
+                    : request.kind().isWrite() ? Treatment.READ_ONLY : Treatment.FULL));
     assertThat(ServiceLevels.of(table)).isEqualTo(ServiceLevel.REDUCED);
   }
 

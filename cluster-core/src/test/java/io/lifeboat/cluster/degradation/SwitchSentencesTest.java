@@ -222,15 +222,14 @@ class SwitchSentencesTest {
           cases.add(new Case(request, spare.apply(positions), hasQuorum, positions, spare));
         }
       }
-      positions.forEach(
-          (degradeSwitch, position) -> {
-            String key = degradeSwitch.name().toLowerCase(Locale.ROOT).replace('_', '-');
-            String sentence =
-                messages.getProperty(key + (position == SwitchPosition.FORCED_ON ? "-on" : "-off"));
-            cases.stream()
-                .filter(each -> !isTrue(sentence, each))
-                .forEach(each -> found.putIfAbsent(sentence, each));
-          });
+      positions.forEach((degradeSwitch, position) -> {
+        String key = degradeSwitch.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String sentence =
+            messages.getProperty(key + (position == SwitchPosition.FORCED_ON ? "-on" : "-off"));
+        cases.stream()
+            .filter(each -> !isTrue(sentence, each))
+            .forEach(each -> found.putIfAbsent(sentence, each));
+      });
     }
     return found;
   }

@@ -25,13 +25,12 @@ class HeartbeatMonitorTest {
     }
     assertThat(hearing.suspicions(MEMBERS, false))
         .singleElement()
-        .satisfies(
-            link -> {
-              assertThat(link.by()).isEqualTo(N1);
-              assertThat(link.of()).isEqualTo(N2);
-              assertThat(link.silentMs()).isEqualTo(100);
-              assertThat(link.phi()).isLessThan(1);
-            });
+        .satisfies(link -> {
+          assertThat(link.by()).isEqualTo(N1);
+          assertThat(link.of()).isEqualTo(N2);
+          assertThat(link.silentMs()).isEqualTo(100);
+          assertThat(link.phi()).isLessThan(1);
+        });
     passMs(500);
     assertThat(hearing.suspicions(MEMBERS, false).getFirst().phi()).isGreaterThan(8);
     assertThat(hearing.suspicions(List.of(N1, N3), false)).as("it was removed").isEmpty();

@@ -655,20 +655,19 @@ class FailoverTrackerTest {
   void keepsLastHundredFailoversAndContinuesNumbering() {
     String facts =
         IntStream.rangeClosed(1, 130)
-            .mapToObj(
-                i ->
-                    "%d killed n%d\n%d elected n%d %d\n%d ready n%d %d\n%d started n%d\n"
-                        .formatted(
-                            i * 1000,
-                            2 - i % 2,
-                            i * 1000 + 500,
-                            1 + i % 2,
-                            i + 1,
-                            i * 1000 + 510,
-                            1 + i % 2,
-                            i + 1,
-                            i * 1000 + 600,
-                            2 - i % 2))
+            .mapToObj(i ->
+                "%d killed n%d\n%d elected n%d %d\n%d ready n%d %d\n%d started n%d\n"
+                    .formatted(
+                        i * 1000,
+                        2 - i % 2,
+                        i * 1000 + 500,
+                        1 + i % 2,
+                        i + 1,
+                        i * 1000 + 510,
+                        1 + i % 2,
+                        i + 1,
+                        i * 1000 + 600,
+                        2 - i % 2))
             .collect(Collectors.joining());
     FailoverTracker tracker = FailoverTracker.start();
     for (FactRecord record : parse(BEGIN + facts)) {

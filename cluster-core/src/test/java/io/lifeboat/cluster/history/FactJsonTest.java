@@ -48,16 +48,15 @@ class FactJsonTest {
     Set<Class<?>> seen =
         SampleFacts.all().stream()
             .map(FactRecord::fact)
-            .mapMulti(
-                (Fact fact, java.util.function.Consumer<Object> each) -> {
-                  each.accept(fact);
-                  if (fact instanceof Fact.CommandRequested requested) {
-                    each.accept(requested.command());
-                  }
-                  if (fact instanceof Fact.CommandCompleted completed) {
-                    each.accept(completed.outcome());
-                  }
-                })
+            .mapMulti((Fact fact, java.util.function.Consumer<Object> each) -> {
+              each.accept(fact);
+              if (fact instanceof Fact.CommandRequested requested) {
+                each.accept(requested.command());
+              }
+              if (fact instanceof Fact.CommandCompleted completed) {
+                each.accept(completed.outcome());
+              }
+            })
             .map(Object::getClass)
             .collect(Collectors.toSet());
 

@@ -95,13 +95,12 @@ class HistoryFileTest {
     List<HistoryNote> notes = new ArrayList<>();
     try (HistoryTape tape = HistoryTape.open(file)) {
       boolean torn =
-          tape.readThrough(
-              (bytes, from, to, line) -> {
-                switch (tape.parse(bytes, from, to, line)) {
-                  case HistoryLine.OfFact read -> facts.add(read.fact());
-                  case HistoryLine.OfNote read -> notes.add(read.note());
-                }
-              });
+          tape.readThrough((bytes, from, to, line) -> {
+            switch (tape.parse(bytes, from, to, line)) {
+              case HistoryLine.OfFact read -> facts.add(read.fact());
+              case HistoryLine.OfNote read -> notes.add(read.note());
+            }
+          });
       assertThat(torn).isFalse();
     }
     assertThat(facts).isEqualTo(SampleFacts.all());

@@ -47,12 +47,11 @@ class UnfinishedRemovalTest {
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
       // At the fact, the node may still be closing its files.
       CompletableFuture<Outcome> added = new CompletableFuture<>();
-      cluster.subscribe(
-          record -> {
-            if (record.fact().equals(new Fact.NodeRemoved(N3))) {
-              Futures.forward(cluster.submit(new OperatorCommand.AddNode(N3)).outcome(), added);
-            }
-          });
+      cluster.subscribe(record -> {
+        if (record.fact().equals(new Fact.NodeRemoved(N3))) {
+          Futures.forward(cluster.submit(new OperatorCommand.AddNode(N3)).outcome(), added);
+        }
+      });
       FactWatch facts = start(cluster);
 
       assertThat(added.join()).isInstanceOf(Outcome.Ok.class);

@@ -101,9 +101,8 @@ public class FaultsTest {
             .getTopLevelClassesRecursive(Fault.class.getPackageName())
             .stream()
             .map(ClassPath.ClassInfo::load)
-            .filter(
-                type ->
-                    Fault.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers()))
+            .filter(type ->
+                Fault.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers()))
             .map(Class::getName)
             .toList();
 

@@ -105,12 +105,11 @@ class NemesisClusterTest {
         Fact.Traffic.class,
         traffic ->
             traffic.links().stream()
-                .anyMatch(
-                    link ->
-                        link.from().equals(leader)
-                            && link.to().equals(other)
-                            && link.rttMicros() != null
-                            && link.rttMaxMicros() > 20_000));
+                .anyMatch(link ->
+                    link.from().equals(leader)
+                        && link.to().equals(other)
+                        && link.rttMicros() != null
+                        && link.rttMaxMicros() > 20_000));
 
     must(new NemesisCommand.RevertFault(verified.id()));
     must(new NemesisCommand.HealAll("test"));
@@ -221,10 +220,9 @@ class NemesisClusterTest {
     assertThat(watch.await(Fact.LogEntries.class, read -> true).entries()).hasSize(20);
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                ask(new OperatorCommand.LocalRead(sixth, "nothing")) instanceof Outcome.Ok
-                    && ask(new OperatorCommand.ClientWrite("k", "v")) instanceof Outcome.Ok);
+        .until(() ->
+            ask(new OperatorCommand.LocalRead(sixth, "nothing")) instanceof Outcome.Ok
+                && ask(new OperatorCommand.ClientWrite("k", "v")) instanceof Outcome.Ok);
     List<NodeId> members =
         cluster.report().nodes().stream()
             .filter(node -> node.status().isUp())

@@ -198,22 +198,21 @@ class LinkQueueTest {
   private static List<Boolean> losses(LinkQueue lane) {
     LinkFaultRule lossy = rule("f1", LinkEffect.NONE.withLoss(25));
     return IntStream.range(0, 10_000)
-        .mapToObj(
-            number ->
-                lane.send(
-                    new DelayedMessage(
-                        number,
-                        new MessageEnvelope(
-                            N1,
-                            N2,
-                            new MessageClassifier.Classification(MessageKind.CLIENT, null),
-                            false,
-                            10),
-                        System.nanoTime(),
-                        0,
-                        () -> {}),
-                    () -> List.of(lossy),
-                    each -> null))
+        .mapToObj(number ->
+            lane.send(
+                new DelayedMessage(
+                    number,
+                    new MessageEnvelope(
+                        N1,
+                        N2,
+                        new MessageClassifier.Classification(MessageKind.CLIENT, null),
+                        false,
+                        10),
+                    System.nanoTime(),
+                    0,
+                    () -> {}),
+                () -> List.of(lossy),
+                each -> null))
         .toList();
   }
 
@@ -312,10 +311,9 @@ class LinkQueueTest {
               ending.start();
               await()
                   .atMost(SOON)
-                  .until(
-                      () ->
-                          ending.getState() == Thread.State.BLOCKED
-                              || ending.getState() == Thread.State.TERMINATED);
+                  .until(() ->
+                      ending.getState() == Thread.State.BLOCKED
+                          || ending.getState() == Thread.State.TERMINATED);
               return List.of(hold);
             },
             each -> null);

@@ -135,16 +135,12 @@ class EveryCommandTest {
   private void disturb() {
     inject(() -> new NemesisCommand.KillNode(run.follower(), 0));
     inject(() -> new NemesisCommand.FreezeNode(run.follower(), 0));
-    inject(
-        () ->
-            new NemesisCommand.HoldMessages(
-                Set.of(new Link(run.leader(), run.follower())),
-                EnumSet.allOf(MessageKind.class),
-                0));
-    inject(
-        () ->
-            new NemesisCommand.CatchMessage(
-                run.leader(), run.follower(), MessageKind.APPEND, MessageAction.DUPLICATE, 0));
+    inject(() ->
+        new NemesisCommand.HoldMessages(
+            Set.of(new Link(run.leader(), run.follower())), EnumSet.allOf(MessageKind.class), 0));
+    inject(() ->
+        new NemesisCommand.CatchMessage(
+            run.leader(), run.follower(), MessageKind.APPEND, MessageAction.DUPLICATE, 0));
     // After the faults on the leader's links: those are never verified if the leader changes.
     inject(() -> new NemesisCommand.IsolateNode(run.leader(), 0));
     inject(() -> new NemesisCommand.StepDown(run.leader()));

@@ -40,12 +40,11 @@ class FullStoreCostTest {
 
     LOG.warn("{} at a tenth: {}", algorithm, tenth);
     LOG.warn("{} at the quota: {}", algorithm, all);
-    tenth.forEach(
-        (step, small) -> {
-          Cost large = Objects.requireNonNull(all.get(step));
-          assertThat(large.seconds / small.seconds).as(step).isLessThan(20);
-          assertThat((double) large.peakMib / small.peakMib).as(step).isLessThan(20);
-        });
+    tenth.forEach((step, small) -> {
+      Cost large = Objects.requireNonNull(all.get(step));
+      assertThat(large.seconds / small.seconds).as(step).isLessThan(20);
+      assertThat((double) large.peakMib / small.peakMib).as(step).isLessThan(20);
+    });
   }
 
   /** Collections distort the time, so the memory is measured in a second cluster. */
@@ -54,11 +53,9 @@ class FullStoreCostTest {
     long idle = liveBytes();
     Map<String, Long> peaks = run(algorithm, share, FullStoreCostTest::peakBytesOf);
     Map<String, Cost> costs = new LinkedHashMap<>();
-    nanos.forEach(
-        (step, time) ->
-            costs.put(
-                step,
-                new Cost(time / 1_000_000 / 1e3, (peaks.getOrDefault(step, 0L) - idle) >> 20)));
+    nanos.forEach((step, time) ->
+        costs.put(
+            step, new Cost(time / 1_000_000 / 1e3, (peaks.getOrDefault(step, 0L) - idle) >> 20)));
     return costs;
   }
 

@@ -96,13 +96,12 @@ final class Import {
   void assertKeptBy(Driven reader) {
     Import client = new Import(reader, valueBytes);
     acknowledged.parallelStream()
-        .forEach(
-            key ->
-                assertThat(
-                        client.insist(new ClientRequest.Get(key, RequestPriority.CRITICAL))
-                                instanceof ClientAnswer.Served served
-                            && valueOf(key).equals(served.value()))
-                    .as(key)
-                    .isTrue());
+        .forEach(key ->
+            assertThat(
+                    client.insist(new ClientRequest.Get(key, RequestPriority.CRITICAL))
+                            instanceof ClientAnswer.Served served
+                        && valueOf(key).equals(served.value()))
+                .as(key)
+                .isTrue());
   }
 }

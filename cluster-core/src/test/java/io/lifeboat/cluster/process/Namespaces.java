@@ -50,17 +50,16 @@ final class Namespaces implements AutoCloseable {
   Hosting hosting() {
     return Hosting.on(
         IntStream.rangeClosed(1, HOSTS)
-            .mapToObj(
-                i ->
-                    new Host(
-                        "h" + i,
-                        network + i,
-                        27_400,
-                        Stream.concat(
-                                Stream.of("ip", "netns", "exec", name(i)),
-                                JavaCommand.of(Agent.class, "agent", 160 << 20).stream())
-                            .toList(),
-                        List.of()))
+            .mapToObj(i ->
+                new Host(
+                    "h" + i,
+                    network + i,
+                    27_400,
+                    Stream.concat(
+                            Stream.of("ip", "netns", "exec", name(i)),
+                            JavaCommand.of(Agent.class, "agent", 160 << 20).stream())
+                        .toList(),
+                    List.of()))
             .toList());
   }
 
@@ -87,11 +86,10 @@ final class Namespaces implements AutoCloseable {
   @Override
   public void close() {
     IntStream.rangeClosed(1, HOSTS)
-        .forEach(
-            i -> {
-              ip("link del %s", name(i));
-              ip("netns del %s", name(i));
-            });
+        .forEach(i -> {
+          ip("link del %s", name(i));
+          ip("netns del %s", name(i));
+        });
     ip("link del %s", prefix);
   }
 }

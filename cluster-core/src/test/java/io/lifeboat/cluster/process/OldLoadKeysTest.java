@@ -70,9 +70,8 @@ class OldLoadKeysTest {
           .isEqualTo(Explanation.OLD_LOAD_DELETED.of(LOAD_KEYS - 1L));
 
       awaitKeyCount(run, own.size() + 1 + LOAD_KEYS);
-      own.forEach(
-          (key, value) ->
-              assertThat(serve(run, new ClientRequest.Get(key, NORMAL)).value()).isEqualTo(value));
+      own.forEach((key, value) ->
+          assertThat(serve(run, new ClientRequest.Get(key, NORMAL)).value()).isEqualTo(value));
       assertThat(run.outcome(new OperatorCommand.DeleteOldLoad()).explanation())
           .isEqualTo(Explanation.NO_OLD_LOAD.of());
       assertThat(send(run, new ClientRequest.Delete(awaitLoadKey(run), NORMAL)))

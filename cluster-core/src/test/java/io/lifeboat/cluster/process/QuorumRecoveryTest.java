@@ -165,11 +165,8 @@ class QuorumRecoveryTest {
           80
               + retried.stream()
                   .filter(key -> sent.get(retried.indexOf(key)) instanceof Outcome.Ok)
-                  .filter(
-                      key ->
-                          run.outcome(new OperatorCommand.ClientRead(key))
-                              .detail()
-                              .equals("no value"))
+                  .filter(key ->
+                      run.outcome(new OperatorCommand.ClientRead(key)).detail().equals("no value"))
                   .count();
       assertThat(recovered.lostWrites()).isEqualTo(lacking);
       assertThat(recovered.retired()).containsExactlyInAnyOrderElementsOf(others);

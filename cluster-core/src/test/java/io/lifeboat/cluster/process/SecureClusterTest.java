@@ -52,11 +52,10 @@ class SecureClusterTest {
       run.cluster
           .config()
           .nodes()
-          .forEach(
-              node ->
-                  run.cluster.submit(
-                      new NemesisCommand.CauseHazard(node, Hazard.EXPIRE_CERTIFICATE, 1, 0),
-                      Actor.INSTRUCTOR));
+          .forEach(node ->
+              run.cluster.submit(
+                  new NemesisCommand.CauseHazard(node, Hazard.EXPIRE_CERTIFICATE, 1, 0),
+                  Actor.INSTRUCTOR));
       run.facts.await(Fact.ConnectionRefused.class, f -> f.reason() == RefusalReason.EXPIRED);
       run.facts.awaitAfter(before, Fact.SteppedDown.class, f -> true);
       run.ok(new OperatorCommand.RenewCertificates());

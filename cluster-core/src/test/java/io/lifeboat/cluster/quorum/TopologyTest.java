@@ -48,13 +48,10 @@ class TopologyTest {
   private static boolean canLead(NodeId node, Set<NodeId> voters, Set<NodeId> up, Set<Link> cut) {
     return majorities(voters)
         .filter(group -> group.contains(node) && up.containsAll(group))
-        .anyMatch(
-            group ->
-                group.stream()
-                    .noneMatch(
-                        other ->
-                            cut.contains(new Link(node, other))
-                                || cut.contains(new Link(other, node))));
+        .anyMatch(group ->
+            group.stream()
+                .noneMatch(other ->
+                    cut.contains(new Link(node, other)) || cut.contains(new Link(other, node))));
   }
 
   @ParameterizedTest
@@ -106,10 +103,9 @@ class TopologyTest {
       for (NodeId leader : all) {
         Set<NodeId> largest =
             Sets.powerSet(all).stream()
-                .filter(
-                    group ->
-                        cut.stream()
-                            .noneMatch(link -> group.containsAll(Set.of(link.from(), link.to()))))
+                .filter(group ->
+                    cut.stream()
+                        .noneMatch(link -> group.containsAll(Set.of(link.from(), link.to()))))
                 .min(
                     Comparator.<Set<NodeId>>comparingInt(group -> -group.size())
                         .thenComparing(group -> !group.contains(leader))

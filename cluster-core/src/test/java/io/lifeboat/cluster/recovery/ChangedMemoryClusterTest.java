@@ -98,9 +98,8 @@ class ChangedMemoryClusterTest {
     NodeId follower = FactWatch.otherThan(leader, 3);
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                ask(new OperatorCommand.LocalRead(follower, "key")).detail().startsWith("value ("));
+        .until(() ->
+            ask(new OperatorCommand.LocalRead(follower, "key")).detail().startsWith("value ("));
     ask(new NemesisCommand.ChangeState(follower, "key", false));
     assertThat(ask(new OperatorCommand.LocalRead(follower, "key")))
         .isInstanceOf(Outcome.Fail.class);

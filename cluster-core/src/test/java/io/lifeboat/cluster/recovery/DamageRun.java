@@ -159,12 +159,11 @@ final class DamageRun {
             .withWorkload(load);
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
       FactWatch watch = new FactWatch(cluster);
-      cluster.subscribe(
-          record -> {
-            synchronized (digests) {
-              digests.accept(record);
-            }
-          });
+      cluster.subscribe(record -> {
+        synchronized (digests) {
+          digests.accept(record);
+        }
+      });
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
       Fact.LeaderReady first = watch.awaitLeaderAfter(0);
       watch.await(Fact.FirstWriteAcknowledged.class, ack -> true);
@@ -234,10 +233,8 @@ final class DamageRun {
         watch.seen().stream()
             .filter(record -> record.sequence() > damagedAt)
             .filter(record -> found.isEmpty() || record.sequence() < found.get().sequence())
-            .anyMatch(
-                record ->
-                    record.fact() instanceof Fact.NodeStarted started
-                        && started.node().equals(node));
+            .anyMatch(record ->
+                record.fact() instanceof Fact.NodeStarted started && started.node().equals(node));
     submit(cluster, new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
     WriteAudit audit = cluster.auditWrites().toCompletableFuture().get(OUTCOME_S, TimeUnit.SECONDS);
     until(this::digestsAgree, 15_000, "");

@@ -80,12 +80,11 @@ class DamagedFilesClusterTest {
       Fact.DamageFound found =
           watch.await(Fact.DamageFound.class, fact -> fact.occasion() == ScanOccasion.BEFORE_START);
       assertThat(found.findings().getFirst())
-          .satisfies(
-              finding -> {
-                assertThat(finding.kind()).isEqualTo(FindingKind.CORRUPT_RECORD);
-                assertThat(finding.index()).isEqualTo(20L);
-                assertThat(finding.hidden()).isGreaterThan(15);
-              });
+          .satisfies(finding -> {
+            assertThat(finding.kind()).isEqualTo(FindingKind.CORRUPT_RECORD);
+            assertThat(finding.index()).isEqualTo(20L);
+            assertThat(finding.hidden()).isGreaterThan(15);
+          });
       ok(cluster, new OperatorCommand.InspectRecords(damaged, 19, 2));
       assertThat(watch.await(Fact.JournalRecords.class, read -> true).records())
           .extracting(record -> record.index(), record -> record.isSound())
@@ -163,11 +162,8 @@ class DamagedFilesClusterTest {
   private static void holds(EmbeddedCluster cluster, NodeId node, String key, String value) {
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                outcome(cluster, new OperatorCommand.LocalRead(node, key))
-                    .detail()
-                    .startsWith(value));
+        .until(() ->
+            outcome(cluster, new OperatorCommand.LocalRead(node, key)).detail().startsWith(value));
   }
 
   private static void ok(EmbeddedCluster cluster, Command command) throws Exception {

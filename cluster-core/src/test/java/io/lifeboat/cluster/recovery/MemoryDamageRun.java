@@ -198,13 +198,12 @@ final class MemoryDamageRun {
     boolean judged =
         watch.seen().stream()
             .map(FactRecord::fact)
-            .allMatch(
-                f ->
-                    switch (f) {
-                      case Fact.DamageFound d -> d.node().equals(node);
-                      case Fact.ReplicasDiffer d -> d.suspects().equals(List.of(node));
-                      default -> true;
-                    });
+            .allMatch(f ->
+                switch (f) {
+                  case Fact.DamageFound d -> d.node().equals(node);
+                  case Fact.ReplicasDiffer d -> d.suspects().equals(List.of(node));
+                  default -> true;
+                });
     return new Result(
         seed,
         size,

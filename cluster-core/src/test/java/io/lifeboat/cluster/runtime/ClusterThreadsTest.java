@@ -31,11 +31,10 @@ class ClusterThreadsTest {
     List<Thread> others = startAllExceptConductor();
 
     var alive =
-        threads.conductor.submit(
-            () -> {
-              threads.stopAndJoin(LIMIT_MS);
-              return others.stream().filter(Thread::isAlive).toList();
-            });
+        threads.conductor.submit(() -> {
+          threads.stopAndJoin(LIMIT_MS);
+          return others.stream().filter(Thread::isAlive).toList();
+        });
 
     assertThat(alive.get()).isEmpty();
   }

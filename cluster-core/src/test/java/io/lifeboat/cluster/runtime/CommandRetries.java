@@ -24,16 +24,14 @@ public final class CommandRetries {
     Awaitility.await()
         .atMost(timeout)
         .pollDelay(Duration.ZERO)
-        .untilAsserted(
-            () -> {
-              Command command = next.get();
-              Outcome outcome = cluster.submit(command).outcome().toCompletableFuture().join();
-              outcomes.add(outcome);
-              assertThat(
-                      outcome instanceof Outcome.Ok || hasSucceededLate(cluster, command, outcomes))
-                  .as("%s ended as %s in %s", command, outcomes, cluster.report())
-                  .isTrue();
-            });
+        .untilAsserted(() -> {
+          Command command = next.get();
+          Outcome outcome = cluster.submit(command).outcome().toCompletableFuture().join();
+          outcomes.add(outcome);
+          assertThat(outcome instanceof Outcome.Ok || hasSucceededLate(cluster, command, outcomes))
+              .as("%s ended as %s in %s", command, outcomes, cluster.report())
+              .isTrue();
+        });
   }
 
   /**

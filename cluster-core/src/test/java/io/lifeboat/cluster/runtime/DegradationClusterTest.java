@@ -77,13 +77,10 @@ class DegradationClusterTest {
       for (NodeId node : config.nodes()) {
         Awaitility.await("all replicas hold the position")
             .atMost(Duration.ofMinutes(1))
-            .until(
-                () ->
-                    outcome(
-                            cluster,
-                            new OperatorCommand.LocalRead(node, "lifeboat/switch/pause-scans"))
-                        .detail()
-                        .contains("FORCED_ON"));
+            .until(() ->
+                outcome(cluster, new OperatorCommand.LocalRead(node, "lifeboat/switch/pause-scans"))
+                    .detail()
+                    .contains("FORCED_ON"));
       }
       assertThat(outcome(cluster, new OperatorCommand.ClientWrite("lifeboat/level", "?")))
           .isInstanceOf(Outcome.Fail.class);
@@ -137,9 +134,8 @@ class DegradationClusterTest {
               0));
       Awaitility.await("a refusal")
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () ->
-                  outcome(cluster, HELLO).detail().contains(Explanation.BECAUSE_OF_QUORUM.with()));
+          .until(() ->
+              outcome(cluster, HELLO).detail().contains(Explanation.BECAUSE_OF_QUORUM.with()));
       ok(cluster, new NemesisCommand.HealAll(""));
 
       watch.await(Fact.ServiceLevelChanged.class, f -> f.cause() == TreatmentCause.NO_QUORUM);

@@ -166,11 +166,10 @@ class EmbeddedClusterTest {
       for (NodeId node : cluster.config().nodes()) {
         Awaitility.await()
             .atMost(Duration.ofMinutes(1))
-            .until(
-                () ->
-                    outcome(cluster, new OperatorCommand.LocalRead(node, "greeting"))
-                        .detail()
-                        .startsWith("again"));
+            .until(() ->
+                outcome(cluster, new OperatorCommand.LocalRead(node, "greeting"))
+                    .detail()
+                    .startsWith("again"));
       }
       NodeId heir = FactWatch.otherThan(leader.node(), 3);
       ask(cluster, new OperatorCommand.TransferLeadership(heir));
@@ -217,12 +216,11 @@ class EmbeddedClusterTest {
       assertThat(histories.toList())
           .as("a history for each run, none for the refused one")
           .hasSize(2)
-          .allSatisfy(
-              file ->
-                  assertThat(Files.readString(file))
-                      .contains("\"kind\":\"cluster-starting\"")
-                      .contains("\"kind\":\"leader-ready\"")
-                      .contains("\"kind\":\"cluster-stopped\""));
+          .allSatisfy(file ->
+              assertThat(Files.readString(file))
+                  .contains("\"kind\":\"cluster-starting\"")
+                  .contains("\"kind\":\"leader-ready\"")
+                  .contains("\"kind\":\"cluster-stopped\""));
     }
   }
 
@@ -313,46 +311,43 @@ class EmbeddedClusterTest {
         Fact.OperationHistory.class,
         batch ->
             batch.operations().stream()
-                .anyMatch(
-                    operation ->
-                        operation.ending() == OperationEnding.OK
-                            && operation.calledMicros() < readyMicros
-                            && leader.node().equals(operation.answeredBy())));
+                .anyMatch(operation ->
+                    operation.ending() == OperationEnding.OK
+                        && operation.calledMicros() < readyMicros
+                        && leader.node().equals(operation.answeredBy())));
   }
 
   private static void awaitEqualDigests(FactWatch watch, int replicas) {
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              long last =
-                  watch.all(Fact.ReplicaDigest.class).stream()
-                      .mapToLong(Fact.ReplicaDigest::index)
-                      .max()
-                      .orElse(0);
-              var atLast =
-                  watch.all(Fact.ReplicaDigest.class).stream()
-                      .filter(digest -> digest.index() == last)
-                      .collect(
-                          Collectors.toMap(
-                              Fact.ReplicaDigest::node, Fact.ReplicaDigest::digest, (a, b) -> b));
-              return last > 0
-                  && atLast.size() == replicas
-                  && new HashSet<>(atLast.values()).size() == 1;
-            });
+        .until(() -> {
+          long last =
+              watch.all(Fact.ReplicaDigest.class).stream()
+                  .mapToLong(Fact.ReplicaDigest::index)
+                  .max()
+                  .orElse(0);
+          var atLast =
+              watch.all(Fact.ReplicaDigest.class).stream()
+                  .filter(digest -> digest.index() == last)
+                  .collect(
+                      Collectors.toMap(
+                          Fact.ReplicaDigest::node, Fact.ReplicaDigest::digest, (a, b) -> b));
+          return last > 0
+              && atLast.size() == replicas
+              && new HashSet<>(atLast.values()).size() == 1;
+        });
   }
 
   private static Set<String> threadsOfTheCluster() {
     return Thread.getAllStackTraces().keySet().stream()
         .map(Thread::getName)
-        .filter(
-            name ->
-                name.startsWith("raft-")
-                    || name.startsWith("cluster-network")
-                    || name.equals("client")
-                    || name.equals("workload")
-                    || name.equals("fact-pump")
-                    || name.startsWith("cluster-"))
+        .filter(name ->
+            name.startsWith("raft-")
+                || name.startsWith("cluster-network")
+                || name.equals("client")
+                || name.equals("workload")
+                || name.equals("fact-pump")
+                || name.startsWith("cluster-"))
         .collect(Collectors.toSet());
   }
 }

@@ -201,13 +201,12 @@ class GatewayCostTest {
   /** Of turns that were neighbours, so that the machine's other work falls on both; sorted. */
   private static double[] ratios(List<Turn> turns, ToDoubleFunction<Turn> figure) {
     return IntStream.range(0, PAIRS)
-        .mapToDouble(
-            pair -> {
-              Turn one = turns.get(2 * pair);
-              Turn other = turns.get(2 * pair + 1);
-              double ratio = figure.applyAsDouble(one) / figure.applyAsDouble(other);
-              return one.on ? ratio : 1 / ratio;
-            })
+        .mapToDouble(pair -> {
+          Turn one = turns.get(2 * pair);
+          Turn other = turns.get(2 * pair + 1);
+          double ratio = figure.applyAsDouble(one) / figure.applyAsDouble(other);
+          return one.on ? ratio : 1 / ratio;
+        })
         .sorted()
         .toArray();
   }

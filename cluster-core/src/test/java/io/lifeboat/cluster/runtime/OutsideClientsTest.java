@@ -171,25 +171,23 @@ class OutsideClientsTest {
   @EnumSource(EngineKind.class)
   void answersAreTrueThroughReadOnlyAndFailover(EngineKind engine) {
     start(CONFIG.withEngine(engine));
-    whileWriting(
-        () -> {
-          setReadOnly(SwitchPosition.FORCED_ON);
-          await()
-              .atMost(PATIENCE)
-              .until(() -> written.values().stream().anyMatch(Refused.class::isInstance));
-          setReadOnly(SwitchPosition.FORCED_OFF);
-          awaitWrites();
-          give(new NemesisCommand.KillNode(serve(new Get("a", NORMAL)).node(), 0));
-          awaitWrites();
-          assertNoFinding();
-        });
-    written.forEach(
-        (key, answer) -> {
-          if (!(answer instanceof ClientAnswer.NotKnown)) {
-            assertThat(serve(new Get(key, NORMAL)).value())
-                .isEqualTo(answer instanceof Served ? key : null);
-          }
-        });
+    whileWriting(() -> {
+      setReadOnly(SwitchPosition.FORCED_ON);
+      await()
+          .atMost(PATIENCE)
+          .until(() -> written.values().stream().anyMatch(Refused.class::isInstance));
+      setReadOnly(SwitchPosition.FORCED_OFF);
+      awaitWrites();
+      give(new NemesisCommand.KillNode(serve(new Get("a", NORMAL)).node(), 0));
+      awaitWrites();
+      assertNoFinding();
+    });
+    written.forEach((key, answer) -> {
+      if (!(answer instanceof ClientAnswer.NotKnown)) {
+        assertThat(serve(new Get(key, NORMAL)).value())
+            .isEqualTo(answer instanceof Served ? key : null);
+      }
+    });
 
     cluster
         .submit(new OperatorCommand.ClientWrite("price", "1"), Actor.SCRIPT)
@@ -320,12 +318,11 @@ class OutsideClientsTest {
     CompletableFuture<ClientAnswer> answer = new CompletableFuture<>();
     // The slow client keeps the restore from ending before the write is sent.
     give(new NemesisCommand.SlowClient(200, 0, 0));
-    cluster.subscribe(
-        record -> {
-          if (record.fact() instanceof Fact.BackupChecked) {
-            cluster.send(new Put("lock", "ada", NORMAL)).thenAccept(answer::complete);
-          }
-        });
+    cluster.subscribe(record -> {
+      if (record.fact() instanceof Fact.BackupChecked) {
+        cluster.send(new Put("lock", "ada", NORMAL)).thenAccept(answer::complete);
+      }
+    });
 
     give(new OperatorCommand.RestoreBackup("latest", true));
 
@@ -338,12 +335,11 @@ class OutsideClientsTest {
   @EnumSource(Algorithm.class)
   void restoreSucceedsWhileClientWrites(Algorithm algorithm) {
     start(CONFIG.withAlgorithm(algorithm));
-    whileWriting(
-        () -> {
-          give(new OperatorCommand.BackUp());
-          awaitWrites();
-          give(new OperatorCommand.RestoreBackup("latest", true));
-        });
+    whileWriting(() -> {
+      give(new OperatorCommand.BackUp());
+      awaitWrites();
+      give(new OperatorCommand.RestoreBackup("latest", true));
+    });
     assertNoFinding();
   }
 
@@ -351,14 +347,13 @@ class OutsideClientsTest {
   @Tag("slow")
   void quorumIsRecoveredWhileClientWrites() {
     start(CONFIG);
-    whileWriting(
-        () -> {
-          NodeId leader = serve(new Get("a", NORMAL)).node();
-          CONFIG.nodes().stream()
-              .filter(node -> !node.equals(leader))
-              .forEach(node -> give(new NemesisCommand.KillNode(node, 0)));
-          give(new OperatorCommand.RecoverQuorum(leader));
-        });
+    whileWriting(() -> {
+      NodeId leader = serve(new Get("a", NORMAL)).node();
+      CONFIG.nodes().stream()
+          .filter(node -> !node.equals(leader))
+          .forEach(node -> give(new NemesisCommand.KillNode(node, 0)));
+      give(new OperatorCommand.RecoverQuorum(leader));
+    });
     assertNoFinding();
   }
 

@@ -47,12 +47,11 @@ class PendingCommandsTest {
   private final CompletableFuture<Outcome> result = open.add(C1);
 
   private void pass(Duration time) {
-    planned.forEach(
-        (task, ms) -> {
-          if (ms <= time.toMillis()) {
-            task.run();
-          }
-        });
+    planned.forEach((task, ms) -> {
+      if (ms <= time.toMillis()) {
+        task.run();
+      }
+    });
   }
 
   @ParameterizedTest

@@ -44,11 +44,10 @@ class ShopOverloadTest {
       shop.awaitOutcomes(all -> assertThat(percent(all, CHECKOUT)).isBetween(20.0, 75.0));
 
       shop.force(DegradeSwitch.SHED_BATCH);
-      shop.awaitOutcomes(
-          all -> {
-            assertWorks(all, CHECKOUT, PRODUCT_PAGE, SEARCH);
-            assertThat(percent(all, RECOMMENDATION)).isZero();
-          });
+      shop.awaitOutcomes(all -> {
+        assertWorks(all, CHECKOUT, PRODUCT_PAGE, SEARCH);
+        assertThat(percent(all, RECOMMENDATION)).isZero();
+      });
     }
   }
 
@@ -72,11 +71,10 @@ class ShopOverloadTest {
       shop.force(DegradeSwitch.STALE_READS);
       shop.give(new Overload(3, 0));
 
-      shop.awaitOutcomes(
-          all -> {
-            assertWorks(all, CHECKOUT);
-            assertThat(percent(all, PRODUCT_PAGE)).isBetween(10.0, 70.0);
-          });
+      shop.awaitOutcomes(all -> {
+        assertWorks(all, CHECKOUT);
+        assertThat(percent(all, PRODUCT_PAGE)).isBetween(10.0, 70.0);
+      });
     }
   }
 
@@ -87,11 +85,10 @@ class ShopOverloadTest {
       shop.force(DegradeSwitch.STALE_READS);
       shop.give(new Overload(3, 0));
 
-      shop.awaitOutcomes(
-          all -> {
-            assertWorks(all, CHECKOUT, PRODUCT_PAGE);
-            assertThat(percent(all, RECOMMENDATION)).isLessThan(50);
-          });
+      shop.awaitOutcomes(all -> {
+        assertWorks(all, CHECKOUT, PRODUCT_PAGE);
+        assertThat(percent(all, RECOMMENDATION)).isLessThan(50);
+      });
     }
   }
 
@@ -103,11 +100,10 @@ class ShopOverloadTest {
 
       // Checkouts and recommendations alone would fit, so no queue shows this overload.
       shop.give(new Overload(1.1, 0));
-      shop.awaitOutcomes(
-          all -> {
-            assertWorks(all, CHECKOUT);
-            assertThat(percent(all, RECOMMENDATION)).isZero();
-          });
+      shop.awaitOutcomes(all -> {
+        assertWorks(all, CHECKOUT);
+        assertThat(percent(all, RECOMMENDATION)).isZero();
+      });
     }
   }
 
@@ -119,12 +115,11 @@ class ShopOverloadTest {
       shop.give(new KillNode(NodeId.of(1), 0));
       shop.give(new KillNode(NodeId.of(2), 0));
 
-      shop.awaitOutcomes(
-          all -> {
-            assertWorks(all, PRODUCT_PAGE);
-            assertThat(percent(all, CHECKOUT)).isZero();
-            assertThat(all.only(PRODUCT_PAGE).staleMs()).isGreaterThan(3_000);
-          });
+      shop.awaitOutcomes(all -> {
+        assertWorks(all, PRODUCT_PAGE);
+        assertThat(percent(all, CHECKOUT)).isZero();
+        assertThat(all.only(PRODUCT_PAGE).staleMs()).isGreaterThan(3_000);
+      });
     }
   }
 
@@ -176,15 +171,14 @@ class ShopOverloadTest {
     void awaitOutcomes(Consumer<Requests> check) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () -> {
-                long end = lastSlotMicros() - SECOND;
-                while (account.get().between(end - 2 * SECOND, end).counts().open() > 0) {
-                  end -= SECOND;
-                }
-                assertThat(end - 2 * SECOND).isGreaterThan(changedMicros + SECOND);
-                check.accept(account.get().between(end - 2 * SECOND, end));
-              });
+          .untilAsserted(() -> {
+            long end = lastSlotMicros() - SECOND;
+            while (account.get().between(end - 2 * SECOND, end).counts().open() > 0) {
+              end -= SECOND;
+            }
+            assertThat(end - 2 * SECOND).isGreaterThan(changedMicros + SECOND);
+            check.accept(account.get().between(end - 2 * SECOND, end));
+          });
     }
 
     @Override

@@ -78,10 +78,8 @@ class StateClusterTest {
           one ->
               one.node().equals(leader)
                   && watch.all(Fact.ReplicaDigest.class).stream()
-                      .anyMatch(
-                          other ->
-                              other.index() == one.index()
-                                  && !other.digest().equals(one.digest())));
+                      .anyMatch(other ->
+                          other.index() == one.index() && !other.digest().equals(one.digest())));
     }
   }
 
@@ -114,12 +112,11 @@ class StateClusterTest {
       ask(cluster, new OperatorCommand.SetWorkload(ONLY_WRITES.withEnabled(false)));
       assertThat(watch.await(Fact.KeysDiffer.class, f -> f.node().equals(wrong)).differences())
           .singleElement()
-          .satisfies(
-              key -> {
-                assertThat(key.key()).isEqualTo("k7");
-                assertThat(key.here()).startsWith("eulav rehtona (");
-                assertThat(key.there()).startsWith("another value (");
-              });
+          .satisfies(key -> {
+            assertThat(key.key()).isEqualTo("k7");
+            assertThat(key.here()).startsWith("eulav rehtona (");
+            assertThat(key.there()).startsWith("another value (");
+          });
 
       watch.await(
           Fact.Suspicions.class,

@@ -104,15 +104,14 @@ class DegradeStepsTest {
           {"atMs": 1, "do": "set-tolerance", "level": "high", "local": true} | 53 | unknown field "local" in step "set-tolerance"
           """)
   void rejectsInvalidStepWithErrorLocation(String step, int column, String text) {
-    assertThatThrownBy(
-            () ->
-                ScenarioParser.parse(
-                    "x.json",
-                    """
-                    {"name": "x", "durationMs": 1000, "steps": [
-                    %s], "checks": [{"name": "digests-agree"}]}
-                    """
-                        .formatted(step)))
+    assertThatThrownBy(() ->
+            ScenarioParser.parse(
+                "x.json",
+                """
+                {"name": "x", "durationMs": 1000, "steps": [
+                %s], "checks": [{"name": "digests-agree"}]}
+                """
+                    .formatted(step)))
         .isInstanceOf(BadScenarioException.class)
         .hasMessageStartingWith("x.json:2:" + column + ": ")
         .hasMessageContaining(text);

@@ -38,10 +38,9 @@ class FieldsTest {
         .hasMessageStartingWith("f.json:1:11");
     assertThatThrownBy(() -> fields().name("name")).hasMessageContaining("my-run");
     assertThatThrownBy(() -> fields().policy("policy")).hasMessageContaining("\"policy\"");
-    assertThatThrownBy(
-            () ->
-                new Fields(
-                    "f.json", Located.parse("f.json", "{\"node\": 1}"), "a run", List.of("nodes")))
+    assertThatThrownBy(() ->
+            new Fields(
+                "f.json", Located.parse("f.json", "{\"node\": 1}"), "a run", List.of("nodes")))
         .hasMessageContaining("\"nodes\"");
     assertThatThrownBy(() -> Fields.asObject("f.json", Located.parse("f.json", "[]"), "a run"))
         .isInstanceOf(BadScenarioException.class);

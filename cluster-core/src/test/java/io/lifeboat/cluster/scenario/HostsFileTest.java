@@ -30,12 +30,11 @@ class HostsFileTest {
   void findsAllMistakesInOnePass() {
     assertThatThrownBy(() -> parse("`name`: `a`, `lifeboat`: `rm`, `nodes`: [`n2`]"))
         .hasMessageContaining("\"name\"")
-        .satisfies(
-            first ->
-                assertThat(first.getSuppressed())
-                    .satisfiesExactly(
-                        second -> assertThat(second).hasMessageContaining("\"lifeboat\""),
-                        third -> assertThat(third).hasMessageContaining("\"nodes\"")));
+        .satisfies(first ->
+            assertThat(first.getSuppressed())
+                .satisfiesExactly(
+                    second -> assertThat(second).hasMessageContaining("\"lifeboat\""),
+                    third -> assertThat(third).hasMessageContaining("\"nodes\"")));
   }
 
   @Test

@@ -86,9 +86,8 @@ class PaxosScenarioTest {
                     .firstClientSuccessMs());
       }
     }
-    times.forEach(
-        (algorithm, ms) ->
-            LOG.warn("{}: median {} ms, max {} ms", algorithm, median(ms), Collections.max(ms)));
+    times.forEach((algorithm, ms) ->
+        LOG.warn("{}: median {} ms, max {} ms", algorithm, median(ms), Collections.max(ms)));
     assertThat(median(times.get(Algorithm.PAXOS)) / median(times.get(Algorithm.RAFT)))
         .isLessThan(1.3);
   }

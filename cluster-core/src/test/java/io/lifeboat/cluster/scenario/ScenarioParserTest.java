@@ -93,16 +93,15 @@ class ScenarioParserTest {
       assertThat(scenario.steps().getLast().action())
           .isEqualTo(new StepAction.Fixed(new OperatorCommand.AddNode(NodeId.of(3))));
     }
-    assertThatThrownBy(
-            () ->
-                scenario(
-                    3,
-                    1_000,
-                    """
-                    {"atMs": 10, "do": "remove-node", "target": "n3"},
-                    {"atMs": 20, "do": "add-node", "node": "n3"},
-                    {"atMs": 30, "do": "add-node", "node": "n3"}\
-                    """))
+    assertThatThrownBy(() ->
+            scenario(
+                3,
+                1_000,
+                """
+                {"atMs": 10, "do": "remove-node", "target": "n3"},
+                {"atMs": 20, "do": "add-node", "node": "n3"},
+                {"atMs": 30, "do": "add-node", "node": "n3"}\
+                """))
         .as("it is a member again")
         .isInstanceOf(BadScenarioException.class);
   }

@@ -83,12 +83,11 @@ class ScenarioRunnerTest {
                         return CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
                       }
                       CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS)
-                          .execute(
-                              () -> {
-                                askedBefore.add(c.asked().size());
-                                c.tell(new Fact.NodeStopped(NodeId.of(2)));
-                                stopping.complete(Outcome.Ok.PLAIN);
-                              });
+                          .execute(() -> {
+                            askedBefore.add(c.asked().size());
+                            c.tell(new Fact.NodeStopped(NodeId.of(2)));
+                            stopping.complete(Outcome.Ok.PLAIN);
+                          });
                       return stopping;
                     });
 
@@ -114,11 +113,10 @@ class ScenarioRunnerTest {
                     () -> {
                       c.tell(new Fact.ClientOperations(1_000, 9, 9, 3, 0, 0, 0, 900, 1_000, 1_100));
                       CompletableFuture.delayedExecutor(150, TimeUnit.MILLISECONDS)
-                          .execute(
-                              () ->
-                                  c.tell(
-                                      new Fact.ClientOperations(
-                                          1_000, 9, 9, 0, 0, 0, 0, 900, 1_000, 1_100)));
+                          .execute(() ->
+                              c.tell(
+                                  new Fact.ClientOperations(
+                                      1_000, 9, 9, 0, 0, 0, 0, 900, 1_000, 1_100)));
                     });
 
     assertThat(report.startupMs()).isGreaterThanOrEqualTo(140);
@@ -255,29 +253,27 @@ class ScenarioRunnerTest {
     assertThat(differing.digests().agree()).isFalse();
 
     ScenarioReport rotten =
-        run(
-            c ->
-                c.comparison =
-                    List.of(
-                        new Fact.ReplicasDiffer(
-                            100,
-                            List.of(
-                                new DigestGroup("aa", List.of(NodeId.of(1), NodeId.of(2))),
-                                new DigestGroup("bb", List.of(NodeId.of(3)))),
-                            List.of(NodeId.of(3)))));
+        run(c ->
+            c.comparison =
+                List.of(
+                    new Fact.ReplicasDiffer(
+                        100,
+                        List.of(
+                            new DigestGroup("aa", List.of(NodeId.of(1), NodeId.of(2))),
+                            new DigestGroup("bb", List.of(NodeId.of(3)))),
+                        List.of(NodeId.of(3)))));
     assertThat(verdict(rotten, "digests-agree"))
         .as("equal digests kept step by step, and memory that differs at the end")
         .isEqualTo(Verdict.BROKEN);
 
     ScenarioReport silent =
-        run(
-            c ->
-                c.answers =
-                    command ->
-                        CompletableFuture.completedFuture(
-                            command instanceof OperatorCommand.SetWorkload
-                                ? new Outcome.Info("no answer yet")
-                                : Outcome.Ok.PLAIN));
+        run(c ->
+            c.answers =
+                command ->
+                    CompletableFuture.completedFuture(
+                        command instanceof OperatorCommand.SetWorkload
+                            ? new Outcome.Info("no answer yet")
+                            : Outcome.Ok.PLAIN));
     assertThat(verdict(silent, "digests-agree")).isEqualTo(Verdict.NOT_KNOWN);
     assertThat(silent.digests().agree()).isNull();
   }
@@ -302,10 +298,8 @@ class ScenarioRunnerTest {
   @Test
   void clusterStartupFailureIsInconclusive() throws Exception {
     ScenarioReport refused =
-        run(
-            c ->
-                c.startResult =
-                    CompletableFuture.failedFuture(new IllegalStateException("no port")));
+        run(c ->
+            c.startResult = CompletableFuture.failedFuture(new IllegalStateException("no port")));
     assertThat(refused.verdict()).isEqualTo(Verdict.NOT_KNOWN);
     assertThat(result(refused, "acknowledged-writes-readable").evidence())
         .isEqualTo("The cluster did not start: no port.");
@@ -451,11 +445,10 @@ class ScenarioRunnerTest {
                         c.elects = false;
                         elector[0] =
                             Thread.ofPlatform()
-                                .start(
-                                    () -> {
-                                      c.tell(new Fact.LeaderElected(NodeId.of(2), 2));
-                                      c.tell(new Fact.LeaderReady(NodeId.of(2), 2, 9));
-                                    });
+                                .start(() -> {
+                                  c.tell(new Fact.LeaderElected(NodeId.of(2), 2));
+                                  c.tell(new Fact.LeaderReady(NodeId.of(2), 2, 9));
+                                });
                       }
                       return CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
                     });

@@ -175,11 +175,9 @@ class ScriptedCluster implements AuditedCluster {
   /** What was asked, without what the runner itself asks at the end. */
   List<Command> asked() {
     List<Command> asked = new ArrayList<>(commands);
-    asked.removeIf(
-        command ->
-            command instanceof OperatorCommand.CompareReplicas
-                || (command instanceof OperatorCommand.SetWorkload load
-                    && !load.settings().enabled()));
+    asked.removeIf(command ->
+        command instanceof OperatorCommand.CompareReplicas
+            || (command instanceof OperatorCommand.SetWorkload load && !load.settings().enabled()));
     return asked;
   }
 }

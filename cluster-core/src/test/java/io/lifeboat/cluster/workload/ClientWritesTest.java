@@ -78,11 +78,10 @@ class ClientWritesTest {
           }
           case 2 -> answer.accept(new OperationResult.Fail(OperationResult.Reason.SHED));
           default ->
-              pending.add(
-                  () -> {
-                    OperationResult result = apply(write);
-                    pending.add(() -> answer.accept(result));
-                  });
+              pending.add(() -> {
+                OperationResult result = apply(write);
+                pending.add(() -> answer.accept(result));
+              });
         }
       }
     }

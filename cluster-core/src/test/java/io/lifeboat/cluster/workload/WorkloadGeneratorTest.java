@@ -122,12 +122,11 @@ class WorkloadGeneratorTest {
 
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              gateway.report();
-              figures.forEach(each -> seen.add(each.priority()));
-              return seen.size() == RequestPriority.values().length;
-            });
+        .until(() -> {
+          gateway.report();
+          figures.forEach(each -> seen.add(each.priority()));
+          return seen.size() == RequestPriority.values().length;
+        });
   }
 
   @Test

@@ -42,10 +42,8 @@ final class StepCheck {
     for (Step step : steps) {
       Command command = step.action().sampleCommand().orElse(null);
       step.notOfferedBy(engine, placement)
-          .or(
-              () ->
-                  Optional.ofNullable(
-                      lacksSecurity(step, command) ? Explanation.NEEDS_SECURITY : null))
+          .or(() ->
+              Optional.ofNullable(lacksSecurity(step, command) ? Explanation.NEEDS_SECURITY : null))
           .ifPresent(reason -> diagnostics.error(step, explain(sentence, step, reason)));
       if (areFaultsLocked && isExpectedToWork(step) && command instanceof NemesisCommand.Inject) {
         diagnostics.error(step, Text.of(CheckMsg.FAULTS_LOCKED, step.word()));

@@ -53,12 +53,11 @@ final class ClassChannel implements AutoCloseable {
 
   /** Shakes hands, and returns the server's fingerprint as it stands in a {@link JoinLine}. */
   String serverFingerprint() throws IOException {
-    return withDeadline(
-        () -> {
-          secure.startHandshake();
-          X509Certificate shown = (X509Certificate) secure.getSession().getPeerCertificates()[0];
-          return JoinLine.shorten(Credentials.PeerCertificate.of(shown).fingerprint());
-        });
+    return withDeadline(() -> {
+      secure.startHandshake();
+      X509Certificate shown = (X509Certificate) secure.getSession().getPeerCertificates()[0];
+      return JoinLine.shorten(Credentials.PeerCertificate.of(shown).fingerprint());
+    });
   }
 
   void send(ClassMessage message) throws IOException {
@@ -66,11 +65,10 @@ final class ClassChannel implements AutoCloseable {
   }
 
   void sendLine(String line) throws IOException {
-    withDeadline(
-        () -> {
-          lines.send(line);
-          return line;
-        });
+    withDeadline(() -> {
+      lines.send(line);
+      return line;
+    });
   }
 
   ClassMessage receive(int maxBytes) throws IOException {
@@ -95,12 +93,11 @@ final class ClassChannel implements AutoCloseable {
     var _ =
         inTime
             .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
-            .thenAccept(
-                met -> {
-                  if (!met) {
-                    close();
-                  }
-                });
+            .thenAccept(met -> {
+              if (!met) {
+                close();
+              }
+            });
     try {
       return step.run();
     } finally {

@@ -143,11 +143,10 @@ public record ClassFolder(Path path) {
   Optional<Key> key() throws IOException {
     Optional<Key> key = read(KEY, Key.class);
     try {
-      key.ifPresent(
-          found -> {
-            var _ = new TlsEngines(found.identity());
-            var _ = new InetSocketAddress(InetAddress.ofLiteral(found.host()), found.port());
-          });
+      key.ifPresent(found -> {
+        var _ = new TlsEngines(found.identity());
+        var _ = new InetSocketAddress(InetAddress.ofLiteral(found.host()), found.port());
+      });
     } catch (IllegalArgumentException e) {
       throw new DamagedException(state().resolve(KEY));
     }

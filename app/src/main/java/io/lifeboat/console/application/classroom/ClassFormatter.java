@@ -142,12 +142,11 @@ public final class ClassFormatter {
   private static String headingsOf(
       ClassRow row, FirstAttempt verdict, Map<String, String> headings) {
     return row.cases().with(verdict).stream()
-        .flatMap(
-            id ->
-                headings.entrySet().stream()
-                    .filter(each -> Cases.idOf(each.getKey()).equals(id))
-                    .filter(each -> row.results().containsKey(each.getKey()))
-                    .limit(1))
+        .flatMap(id ->
+            headings.entrySet().stream()
+                .filter(each -> Cases.idOf(each.getKey()).equals(id))
+                .filter(each -> row.results().containsKey(each.getKey()))
+                .limit(1))
         .map(Map.Entry::getValue)
         .collect(Collectors.joining(", "));
   }

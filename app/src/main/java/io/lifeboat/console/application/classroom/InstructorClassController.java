@@ -89,16 +89,15 @@ public final class InstructorClassController implements AutoCloseable {
     }
     refreshedNanos = System.nanoTime();
     boolean listed = shown == null;
-    background.execute(
-        () -> {
-          List<InetAddress> found = ClassServer.localAddresses();
-          uiThread.execute(() -> addresses = found);
-          if (listed) {
-            List<ClassFolder.Summary> classes =
-                ClassFolder.listIn(parent).stream().map(ClassFolder::summary).toList();
-            uiThread.execute(() -> past = classes);
-          }
-        });
+    background.execute(() -> {
+      List<InetAddress> found = ClassServer.localAddresses();
+      uiThread.execute(() -> addresses = found);
+      if (listed) {
+        List<ClassFolder.Summary> classes =
+            ClassFolder.listIn(parent).stream().map(ClassFolder::summary).toList();
+        uiThread.execute(() -> past = classes);
+      }
+    });
   }
 
   public List<InetAddress> addresses() {
@@ -275,15 +274,13 @@ public final class InstructorClassController implements AutoCloseable {
     }
     busy = true;
     note = null;
-    background.execute(
-        () -> {
-          Text result = resultOf(task, failure);
-          uiThread.execute(
-              () -> {
-                busy = false;
-                note = result;
-              });
-        });
+    background.execute(() -> {
+      Text result = resultOf(task, failure);
+      uiThread.execute(() -> {
+        busy = false;
+        note = result;
+      });
+    });
   }
 
   private static @Nullable Text resultOf(Task task, UnaryOperator<Text> failure) {

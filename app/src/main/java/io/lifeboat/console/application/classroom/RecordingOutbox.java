@@ -58,10 +58,8 @@ final class RecordingOutbox {
     saved =
         read(file)
             .filter(found -> found.fingerprint().equals(line.fingerprint()))
-            .orElseGet(
-                () ->
-                    new Saved(
-                        line.fingerprint(), UUID.randomUUID().toString(), List.of(), List.of()));
+            .orElseGet(() ->
+                new Saved(line.fingerprint(), UUID.randomUUID().toString(), List.of(), List.of()));
   }
 
   private static Optional<Saved> read(Path file) {

@@ -96,11 +96,10 @@ public final class TraineeClassController implements AutoCloseable {
 
     @Override
     public void onRound(ClassPlan.Round round) {
-      ifCurrent(
-          () -> {
-            pending = round;
-            openPending();
-          });
+      ifCurrent(() -> {
+        pending = round;
+        openPending();
+      });
     }
 
     @Override
@@ -109,12 +108,11 @@ public final class TraineeClassController implements AutoCloseable {
     }
 
     private void ifCurrent(Runnable order) {
-      uiThread.execute(
-          () -> {
-            if (Objects.equals(sourceClient, client)) {
-              order.run();
-            }
-          });
+      uiThread.execute(() -> {
+        if (Objects.equals(sourceClient, client)) {
+          order.run();
+        }
+      });
     }
   }
 

@@ -30,12 +30,11 @@ public record Availability(@Nullable Refusal refusal) {
   /** The cluster's own refusal, as a sentence. */
   static Availability of(Optional<Outcome.Fail> refusal) {
     return refusal
-        .map(
-            fail ->
-                refused(
-                    fail.reason(),
-                    new Capitalised(FactsMsg.CANNOT_BECAUSE),
-                    Phrases.toText(fail.explanation())))
+        .map(fail ->
+            refused(
+                fail.reason(),
+                new Capitalised(FactsMsg.CANNOT_BECAUSE),
+                Phrases.toText(fail.explanation())))
         .orElse(ALLOWED);
   }
 

@@ -140,21 +140,19 @@ public final class ClientPlacement {
         service
             .submit(commandFor(side))
             .outcome()
-            .thenAccept(
-                outcome -> {
-                  if (outcome instanceof Outcome.Ok) {
-                    replaced().forEach(id -> service.submit(new RevertFault(id)));
-                  }
-                });
+            .thenAccept(outcome -> {
+              if (outcome instanceof Outcome.Ok) {
+                replaced().forEach(id -> service.submit(new RevertFault(id)));
+              }
+            });
   }
 
   /** The ids of all partitions between the same nodes, wherever they put the client. */
   List<String> replaced() {
     return state.faults().stream()
-        .filter(
-            each ->
-                state.commandOf(each).orElse(null) instanceof PartitionNodes other
-                    && split(other).equals(split(partition)))
+        .filter(each ->
+            state.commandOf(each).orElse(null) instanceof PartitionNodes other
+                && split(other).equals(split(partition)))
         .map(InjectedFault::id)
         .toList();
   }

@@ -85,9 +85,8 @@ final class CommandPreview {
 
   private static Text describeQuorum(List<Command> commands, ConsoleState state) {
     if (commands.stream()
-        .anyMatch(
-            command ->
-                command instanceof OperatorCommand.StartWithFlags c && !c.flags().isEmpty())) {
+        .anyMatch(command ->
+            command instanceof OperatorCommand.StartWithFlags c && !c.flags().isEmpty())) {
       return Text.of(CommandMsg.PREVIEW_FLAGS_DECIDE);
     }
     if (commands.stream().anyMatch(each -> QuorumChange.dependsOnHiddenFault(each, state))) {

@@ -54,12 +54,11 @@ public final class CommandService {
                 .access()
                 .role()
                 .refusal(command)
-                .map(
-                    reason ->
-                        Availability.refused(
-                            FailReason.NOT_ALLOWED,
-                            FactsMsg.CANNOT_NOT_OFFERED,
-                            new Phrases.Key(reason)))
+                .map(reason ->
+                    Availability.refused(
+                        FailReason.NOT_ALLOWED,
+                        FactsMsg.CANNOT_NOT_OFFERED,
+                        new Phrases.Key(reason)))
                 .orElse(Availability.ALLOWED));
   }
 

@@ -48,10 +48,8 @@ final class DegradationChecks {
   private static Availability checkTls(ConsoleState state) {
     return NotOffered.endOfTls(state.run().engine())
         .filter(_ -> state.run().deployment().isSecure())
-        .<Availability>map(
-            fixed ->
-                refused(
-                    FailReason.WRONG_STATE, FactsMsg.CANNOT_NOT_OFFERED, new Phrases.Key(fixed)))
+        .<Availability>map(fixed ->
+            refused(FailReason.WRONG_STATE, FactsMsg.CANNOT_NOT_OFFERED, new Phrases.Key(fixed)))
         .orElse(ALLOWED);
   }
 

@@ -48,10 +48,8 @@ final class DegradationPreview {
     return state
         .degradation()
         .switchOf(command.name())
-        .map(
-            now ->
-                Text.of(
-                    CommandMsg.PREVIEW_AUTO, name, DegradationFormatter.onOrOff(now.computedOn())))
+        .map(now ->
+            Text.of(CommandMsg.PREVIEW_AUTO, name, DegradationFormatter.onOrOff(now.computedOn())))
         .orElseGet(() -> Text.of(CommandMsg.PREVIEW_AUTO_UNKNOWN, name));
   }
 

@@ -61,16 +61,14 @@ public final class RoleTargets {
   /** The last follower that has no problem yet. */
   public static Optional<NodeId> findHealthyFollower(ConsoleState state, NodeId leader) {
     return state.nodes().reversed().stream()
-        .filter(
-            node ->
-                node.isAvailable()
-                    && state.topology().isLinked(leader, node.node())
-                    && !state.detection().isDamaged(node.node()))
+        .filter(node ->
+            node.isAvailable()
+                && state.topology().isLinked(leader, node.node())
+                && !state.detection().isDamaged(node.node()))
         .map(ObservedNode::node)
         .filter(node -> !node.equals(leader) && state.links().link(leader, node).isHealthy())
-        .filter(
-            node ->
-                state.ledger().damage().stream().noneMatch(damage -> damage.node().equals(node)))
+        .filter(node ->
+            state.ledger().damage().stream().noneMatch(damage -> damage.node().equals(node)))
         .findFirst();
   }
 

@@ -34,12 +34,9 @@ public final class ScenarioCompatibility {
     return names.stream()
         .filter(name -> !known.contains(name))
         .findFirst()
-        .map(
-            name ->
-                Text.of(
-                    IncidentMsg.NO_SUCH_ALARM,
-                    PlainLine.abbreviate(name),
-                    String.join(", ", known)));
+        .map(name ->
+            Text.of(
+                IncidentMsg.NO_SUCH_ALARM, PlainLine.abbreviate(name), String.join(", ", known)));
   }
 
   /** The first of these steps that such a cluster cannot run on this system, with the reason. */
@@ -49,12 +46,11 @@ public final class ScenarioCompatibility {
       Step step = steps.get(i);
       Optional<Explanation> missing =
           step.notOfferedBy(engine, placement)
-              .or(
-                  () ->
-                      step.action()
-                          .sampleCommand()
-                          .filter(_ -> step.expect() == Step.Expectation.OK)
-                          .flatMap(command -> NotOffered.here(engine, placement, command)));
+              .or(() ->
+                  step.action()
+                      .sampleCommand()
+                      .filter(_ -> step.expect() == Step.Expectation.OK)
+                      .flatMap(command -> NotOffered.here(engine, placement, command)));
       if (missing.isPresent()) {
         return Optional.of(
             Text.of(PaxosMsg.STEP_NOT_OFFERED, i + 1, step.word(), new Phrases.Key(missing.get())));

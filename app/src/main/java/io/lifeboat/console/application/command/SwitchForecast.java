@@ -94,10 +94,9 @@ public final class SwitchForecast {
   /** A refusal keeps the policy as its cause when an operator forces it too. */
   private boolean isForcedShed(RequestClass request) {
     return SwitchFlip.BY_HARM.stream()
-        .anyMatch(
-            each ->
-                SwitchFlip.positionOf(each, state) == SwitchPosition.FORCED_ON
-                    && explains(each, request, Treatment.SHED));
+        .anyMatch(each ->
+            SwitchFlip.positionOf(each, state) == SwitchPosition.FORCED_ON
+                && explains(each, request, Treatment.SHED));
   }
 
   /** The effect of a switch, with the one that it takes along. A flip does not change it. */

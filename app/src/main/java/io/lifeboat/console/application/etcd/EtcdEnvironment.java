@@ -206,10 +206,9 @@ public record EtcdEnvironment(Fact.MembersSetUp setUp, List<NodeId> members) {
     return credentials().isEmpty()
         ? commands
         : commands.stream()
-            .map(
-                line ->
-                    CALL.matcher(line)
-                        .replaceAll(call -> Matcher.quoteReplacement(call.group() + TLS_FLAGS)))
+            .map(line ->
+                CALL.matcher(line)
+                    .replaceAll(call -> Matcher.quoteReplacement(call.group() + TLS_FLAGS)))
             .toList();
   }
 

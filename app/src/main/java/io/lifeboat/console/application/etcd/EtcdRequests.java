@@ -45,10 +45,9 @@ public final class EtcdRequests {
 
   static String answer(String text, ConsoleState state, Function<Command, Outcome> submit) {
     return parse(text, Request.class)
-        .map(
-            request ->
-                new Answer(
-                    EtcdEnvironment.of(state).orElse(null), outcomeOf(request.command(), submit)))
+        .map(request ->
+            new Answer(
+                EtcdEnvironment.of(state).orElse(null), outcomeOf(request.command(), submit)))
         .map(MAPPER::writeValueAsString)
         .orElse("");
   }

@@ -37,13 +37,12 @@ final class SpaceAlarmSteps {
         .filter(database -> database.getValue().share() >= FULL_SHARE)
         .min(Map.Entry.comparingByKey())
         .map(full -> makeRoom(full.getKey(), full.getValue(), state))
-        .orElseGet(
-            () ->
-                new TerminalStep(
-                    Text.of(EtcdMsg.STEP_DISARM),
-                    Text.of(EtcdMsg.STEP_DISARM_BRINGS),
-                    AlarmKind.NO_SPACE.condition(),
-                    List.of(commands.disarm())));
+        .orElseGet(() ->
+            new TerminalStep(
+                Text.of(EtcdMsg.STEP_DISARM),
+                Text.of(EtcdMsg.STEP_DISARM_BRINGS),
+                AlarmKind.NO_SPACE.condition(),
+                List.of(commands.disarm())));
   }
 
   private static TerminalStep makeRoom(NodeId node, StoreUse use, ConsoleState state) {
@@ -77,9 +76,8 @@ final class SpaceAlarmSteps {
         .filter(database -> growing.containsKey(database.getKey()))
         .filter(database -> database.getValue().quotaBytes() < DEFAULT_QUOTA_BYTES)
         .min(Map.Entry.comparingByKey())
-        .map(
-            small ->
-                raiseQuota(small.getKey(), small.getValue(), EtcdMsg.STEP_QUOTA_PREVENTS, state));
+        .map(small ->
+            raiseQuota(small.getKey(), small.getValue(), EtcdMsg.STEP_QUOTA_PREVENTS, state));
   }
 
   private static TerminalStep raiseQuota(

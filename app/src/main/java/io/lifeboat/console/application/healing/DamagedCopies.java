@@ -92,12 +92,10 @@ final class DamagedCopies {
       return Optional.empty();
     }
     return injectedInto(node, state)
-        .flatMap(
-            damage ->
-                Stream.of(damage.isInMemory() ? new CompareReplicas() : new ScrubNode(node))
-                    .filter(
-                        check ->
-                            isOffered(check, state) && isUntried(check, damage.atMicros(), state)))
+        .flatMap(damage ->
+            Stream.of(damage.isInMemory() ? new CompareReplicas() : new ScrubNode(node))
+                .filter(
+                    check -> isOffered(check, state) && isUntried(check, damage.atMicros(), state)))
         .map(Command.class::cast)
         .findFirst();
   }
@@ -139,11 +137,10 @@ final class DamagedCopies {
 
   private static boolean isUntried(Command command, long sinceMicros, ConsoleState state) {
     return state.commands().stream()
-        .noneMatch(
-            asked ->
-                asked.command().equals(command)
-                    && asked.requestedAtMicros() >= sinceMicros
-                    && asked.outcome() != null);
+        .noneMatch(asked ->
+            asked.command().equals(command)
+                && asked.requestedAtMicros() >= sinceMicros
+                && asked.outcome() != null);
   }
 
   /** The member with intact files that has most of the committed log. */

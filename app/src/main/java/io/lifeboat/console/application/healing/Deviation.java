@@ -71,10 +71,8 @@ record Deviation(Kind kind, String what, Command command) {
     }
     DamagedCopies.findSuccessors(state)
         .findFirst()
-        .ifPresent(
-            node ->
-                all.add(
-                    new Deviation(Kind.LEADER, "", new OperatorCommand.TransferLeadership(node))));
+        .ifPresent(node ->
+            all.add(new Deviation(Kind.LEADER, "", new OperatorCommand.TransferLeadership(node))));
     for (ObservedNode node : state.nodes()) {
       boolean down = node.status() == NodeStatus.KILLED || node.status() == NodeStatus.STOPPED;
       if (down

@@ -91,11 +91,10 @@ record Forecast(ConsoleState state, List<Remedy> open, List<NodeId> damaged) {
     Topology reliable = reliable();
     return reliable.running().stream()
         .filter(node -> !damaged.contains(node))
-        .filter(
-            node ->
-                expected.running().stream()
-                    .filter(expected::canReachQuorum)
-                    .allMatch(leader -> reliable.isLinked(leader, node)))
+        .filter(node ->
+            expected.running().stream()
+                .filter(expected::canReachQuorum)
+                .allMatch(leader -> reliable.isLinked(leader, node)))
         .collect(Collectors.toSet());
   }
 

@@ -46,10 +46,9 @@ final class HealingFormatter {
     return state
         .degradation()
         .lowTolerance()
-        .map(
-            low ->
-                Wording.joinSentences(
-                    normal, Text.of(HealingMsg.TOLERANCE_STAYS, DegradationFormatter.of(low))))
+        .map(low ->
+            Wording.joinSentences(
+                normal, Text.of(HealingMsg.TOLERANCE_STAYS, DegradationFormatter.of(low))))
         .orElse(normal);
   }
 

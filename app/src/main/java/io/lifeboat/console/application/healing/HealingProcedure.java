@@ -178,9 +178,8 @@ public final class HealingProcedure {
   /** The leader may be gone before the console learns of it. Such a command gets a second try. */
   private long countLeaderless(Deviation each, ConsoleState state) {
     return outcomesOf(each, state)
-        .filter(
-            outcome ->
-                outcome instanceof Outcome.Fail fail && fail.reason() == FailReason.NO_LEADER)
+        .filter(outcome ->
+            outcome instanceof Outcome.Fail fail && fail.reason() == FailReason.NO_LEADER)
         .count();
   }
 

@@ -67,10 +67,9 @@ final class MissingMembers {
   private static Set<NodeId> findMembersBeforeRecovery(ConsoleState state) {
     ClusterEvent recovery =
         state.events().reversed().stream()
-            .filter(
-                event ->
-                    event.explanation().key() == DetectionMsg.QUORUM_RECOVERED_WHY
-                        || EngineAdapters.of(state).startsNewHistory(event))
+            .filter(event ->
+                event.explanation().key() == DetectionMsg.QUORUM_RECOVERED_WHY
+                    || EngineAdapters.of(state).startsNewHistory(event))
             .findFirst()
             .filter(event -> !hasRemovedSince(event.atMicros(), state))
             .orElse(null);

@@ -86,9 +86,8 @@ public record PlanStep(
     return of(
         EngineAdapters.of(state)
             .stepToEnd(kind, state)
-            .orElseGet(
-                () ->
-                    new TerminalStep(alarm.title(), kind.guidance(), kind.condition(), List.of())),
+            .orElseGet(() ->
+                new TerminalStep(alarm.title(), kind.guidance(), kind.condition(), List.of())),
         state);
   }
 

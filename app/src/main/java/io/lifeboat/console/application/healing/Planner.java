@@ -130,13 +130,12 @@ final class Planner {
     }
     return Optional.of(EngineAdapters.of(state).recoveryLines(survivor, state))
         .filter(lines -> !lines.isEmpty())
-        .map(
-            lines ->
-                new TerminalStep(
-                    Text.of(PlanMsg.RECOVER_BY_HAND, survivor),
-                    Wording.joinSentences(benefit, Text.of(PlanMsg.PREFER_SNAPSHOT)),
-                    evidence,
-                    lines))
+        .map(lines ->
+            new TerminalStep(
+                Text.of(PlanMsg.RECOVER_BY_HAND, survivor),
+                Wording.joinSentences(benefit, Text.of(PlanMsg.PREFER_SNAPSHOT)),
+                evidence,
+                lines))
         .map(step -> PlanStep.of(step, state).withDataLoss());
   }
 
@@ -146,13 +145,11 @@ final class Planner {
     DamagedCopies.findSuccessors(state)
         .filter(forecast.followersOfAnyLeader()::contains)
         .findFirst()
-        .ifPresent(
-            node ->
-                add(
-                    new TransferLeadership(node),
-                    Text.of(PlanMsg.SPREADS_NO_DAMAGE),
-                    DamagedCopies.describe(
-                        Objects.requireNonNull(state.service().leader()), state)));
+        .ifPresent(node ->
+            add(
+                new TransferLeadership(node),
+                Text.of(PlanMsg.SPREADS_NO_DAMAGE),
+                DamagedCopies.describe(Objects.requireNonNull(state.service().leader()), state)));
     for (NodeId node : present.damaged()) {
       apply(forecast.findRemedies(next -> next.canSpare(node)).orElse(forecast.open()));
       if (!state.isUnderRepair(node)) {
@@ -163,11 +160,10 @@ final class Planner {
     }
     Deviation.of(state, "").stream()
         .filter(each -> each.kind() == Deviation.Kind.DIFFERENCE && !isUndecided())
-        .forEach(
-            each -> {
-              apply(forecast.open().stream().filter(forecast::holdsUpJoining).toList());
-              add(each.command(), Text.of(PlanMsg.FINDS_WRONG), Text.of(PlanMsg.SIGN_DIFFERENCE));
-            });
+        .forEach(each -> {
+          apply(forecast.open().stream().filter(forecast::holdsUpJoining).toList());
+          add(each.command(), Text.of(PlanMsg.FINDS_WRONG), Text.of(PlanMsg.SIGN_DIFFERENCE));
+        });
   }
 
   /** Another comparison would not find a majority either. */

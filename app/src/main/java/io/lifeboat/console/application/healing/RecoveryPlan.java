@@ -98,16 +98,13 @@ public record RecoveryPlan(@Nullable Text reason, List<PlanStep> steps) {
     }
     return Optional.ofNullable(Symptoms.remedy(state))
         .map(command -> PlanStep.of(command, Text.of(PlanMsg.BACK_TO_DEFAULT), evidence, state))
-        .or(
-            () ->
-                Symptoms.activeAlarms(state)
-                    .filter(alarm -> !alarm.clearing())
-                    .filter(
-                        alarm ->
-                            alarm.key().kind() != AlarmKind.LEADER_FLAPPING
-                                && !violations.contains(alarm))
-                    .findFirst()
-                    .map(alarm -> PlanStep.of(alarm, state)))
+        .or(() ->
+            Symptoms.activeAlarms(state)
+                .filter(alarm -> !alarm.clearing())
+                .filter(alarm ->
+                    alarm.key().kind() != AlarmKind.LEADER_FLAPPING && !violations.contains(alarm))
+                .findFirst()
+                .map(alarm -> PlanStep.of(alarm, state)))
         .or(() -> Optional.of(withoutRemedy(evidence, state)));
   }
 

@@ -87,10 +87,9 @@ final class Symptoms {
       return Optional.of(Text.of(HealingMsg.LEFT_DEGRADED));
     }
     return activeAlarms(state)
-        .filter(
-            alarm ->
-                alarm.key().kind() != AlarmKind.SAFETY_BROKEN
-                    && alarm.key().kind() != AlarmKind.LEADER_FLAPPING)
+        .filter(alarm ->
+            alarm.key().kind() != AlarmKind.SAFETY_BROKEN
+                && alarm.key().kind() != AlarmKind.LEADER_FLAPPING)
         .findFirst()
         .map(alarm -> Text.of(HealingMsg.LEFT_ALARM, alarm.title()));
   }

@@ -45,11 +45,10 @@ final class Waits {
     return findPendingCommand(pending -> isInTheWay(pending, command), state)
         .or(() -> needsCalm || needsIdleNodes ? findRepair(state) : Optional.empty())
         .or(() -> needsCalm ? findUnsettledNodes(state) : Optional.empty())
-        .or(
-            () ->
-                command instanceof SwitchCommand || command instanceof TransferLeadership
-                    ? findElection(state)
-                    : Optional.empty())
+        .or(() ->
+            command instanceof SwitchCommand || command instanceof TransferLeadership
+                ? findElection(state)
+                : Optional.empty())
         .or(() -> findAutomaticRepair(command, state))
         .or(() -> findFreshConnection(command, state))
         .or(() -> findNewHistory(state))
@@ -74,11 +73,10 @@ final class Waits {
     return state.commands().reversed().stream()
         .filter(asked -> asked.outcome() == null && matters.test(asked.command()))
         .findFirst()
-        .map(
-            asked ->
-                PlanStep.waitFor(
-                    Text.of(PlanMsg.WAIT_COMMAND),
-                    Text.of(PlanMsg.SIGN_PENDING, CommandText.of(asked.command()).request())));
+        .map(asked ->
+            PlanStep.waitFor(
+                Text.of(PlanMsg.WAIT_COMMAND),
+                Text.of(PlanMsg.SIGN_PENDING, CommandText.of(asked.command()).request())));
   }
 
   private static boolean isInTheWay(Command pending, Command next) {
@@ -96,10 +94,9 @@ final class Waits {
         .map(ObservedNode::node)
         .filter(state::isUnderRepair)
         .findFirst()
-        .map(
-            node ->
-                PlanStep.waitFor(
-                    Text.of(PlanMsg.WAIT_REPAIR, node), Text.of(HeadlineMsg.REPAIRING, node)));
+        .map(node ->
+            PlanStep.waitFor(
+                Text.of(PlanMsg.WAIT_REPAIR, node), Text.of(HeadlineMsg.REPAIRING, node)));
   }
 
   /** The cluster repairs what it has found by itself, unless it has said that it cannot. */
@@ -136,11 +133,10 @@ final class Waits {
         .filter(node -> Symptoms.isJoining(node) || state.members().isAdding(node.node()))
         .filter(node -> !state.isDamaged(node) && !Learners.isReadyForPromotion(node, state))
         .findFirst()
-        .map(
-            node ->
-                PlanStep.waitFor(
-                    Text.of(PlanMsg.WAIT_JOIN, node.node()),
-                    Text.of(PlanMsg.SIGN_JOINING, node.node())));
+        .map(node ->
+            PlanStep.waitFor(
+                Text.of(PlanMsg.WAIT_JOIN, node.node()),
+                Text.of(PlanMsg.SIGN_JOINING, node.node())));
   }
 
   /** The console's own command would try again, but a pasted line fails at once. */
@@ -181,11 +177,10 @@ final class Waits {
   private static Optional<PlanStep> findWorkInProgress(ConsoleState state) {
     return findPendingCommand(LoggedCommand::isMutating, state)
         .or(() -> findRepair(state))
-        .or(
-            () ->
-                findUnsettledNodes(state)
-                    .or(() -> findUncommittedMembers(state))
-                    .filter(_ -> state.topology().hasQuorum()));
+        .or(() ->
+            findUnsettledNodes(state)
+                .or(() -> findUncommittedMembers(state))
+                .filter(_ -> state.topology().hasQuorum()));
   }
 
   private static Optional<PlanStep> findUncommittedMembers(ConsoleState state) {

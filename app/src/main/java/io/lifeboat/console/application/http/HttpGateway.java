@@ -143,16 +143,15 @@ public final class HttpGateway implements AutoCloseable {
     // In Windows PowerShell, "curl" is another command.
     String curl = File.separatorChar == '/' ? "curl" : "curl.exe";
     return url()
-        .map(
-            url ->
-                curl
-                    + " --noproxy "
-                    + HOST
-                    + " -i -X PUT -d world "
-                    + url
-                    + KeyRequests.PATH
-                    + "hello"
-                    + token);
+        .map(url ->
+            curl
+                + " --noproxy "
+                + HOST
+                + " -i -X PUT -d world "
+                + url
+                + KeyRequests.PATH
+                + "hello"
+                + token);
   }
 
   /** Closes the port and its connections. It can be opened again. */

@@ -102,9 +102,8 @@ final class Metrics {
         "node_status",
         "1 for the status of the node's process.",
         nodes.stream()
-            .flatMap(
-                node ->
-                    flags(labelOf(node), "status", NodeStatus.values(), node.status()::equals)));
+            .flatMap(node ->
+                flags(labelOf(node), "status", NodeStatus.values(), node.status()::equals)));
     gauge(
         "node_role",
         "1 for the role that a running node last reported.",
@@ -147,11 +146,9 @@ final class Metrics {
             .help("Latency of answered requests, from the time at which they were due.");
     for (RequestPriority priority : RequestPriority.values()) {
       Labels labels = Labels.of("priority", kebabCase(priority));
-      OUTCOMES.forEach(
-          (outcome, figure) ->
-              outcomes.dataPoint(
-                  count(
-                      labels.add("outcome", outcome), counters.requests(state, priority, figure))));
+      OUTCOMES.forEach((outcome, figure) ->
+          outcomes.dataPoint(
+              count(labels.add("outcome", outcome), counters.requests(state, priority, figure))));
       durations.dataPoint(histogram(labels, counters.latencies(state, priority)));
     }
     all.metricSnapshot(outcomes.build()).metricSnapshot(durations.build());

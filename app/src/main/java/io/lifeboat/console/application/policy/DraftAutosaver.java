@@ -38,19 +38,17 @@ final class DraftAutosaver {
    * @param then runs afterwards in any case
    */
   void restore(Consumer<Text> otherwise, Runnable then) {
-    background.execute(
-        () -> {
-          DraftStore.LoadResult loaded = store.load();
-          uiThread.execute(
-              () -> {
-                restored = true;
-                restoreIntoEditor(loaded.unsaved());
-                if (loaded.problem() != null) {
-                  otherwise.accept(loaded.problem());
-                }
-                then.run();
-              });
-        });
+    background.execute(() -> {
+      DraftStore.LoadResult loaded = store.load();
+      uiThread.execute(() -> {
+        restored = true;
+        restoreIntoEditor(loaded.unsaved());
+        if (loaded.problem() != null) {
+          otherwise.accept(loaded.problem());
+        }
+        then.run();
+      });
+    });
   }
 
   private void restoreIntoEditor(@Nullable UnsavedDraft unsaved) {

@@ -49,20 +49,19 @@ final class LatestOnlyExecutor<Q, A> {
 
   private void start(Q question) {
     busy = true;
-    background.execute(
-        () -> {
-          Runnable completion = this::startNext;
-          try {
-            A found = answer.apply(question);
-            completion =
-                () -> {
-                  startNext();
-                  then.accept(question, found);
-                };
-          } finally {
-            uiThread.execute(completion);
-          }
-        });
+    background.execute(() -> {
+      Runnable completion = this::startNext;
+      try {
+        A found = answer.apply(question);
+        completion =
+            () -> {
+              startNext();
+              then.accept(question, found);
+            };
+      } finally {
+        uiThread.execute(completion);
+      }
+    });
   }
 
   private void startNext() {

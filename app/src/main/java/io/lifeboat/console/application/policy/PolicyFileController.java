@@ -36,38 +36,34 @@ public final class PolicyFileController {
 
   /** Opens a policy in the editor, which first asks about unsaved text. */
   public void open(Path file) {
-    background.execute(
-        () -> {
-          try {
-            Draft draft = PolicyFiles.read(file);
-            uiThread.execute(
-                () -> {
-                  showError(null);
-                  editor.open(draft, file);
-                });
-          } catch (RefusedFileException e) {
-            uiThread.execute(() -> showError(e.refusalReason()));
-          }
+    background.execute(() -> {
+      try {
+        Draft draft = PolicyFiles.read(file);
+        uiThread.execute(() -> {
+          showError(null);
+          editor.open(draft, file);
         });
+      } catch (RefusedFileException e) {
+        uiThread.execute(() -> showError(e.refusalReason()));
+      }
+    });
   }
 
   /** Saves the text in a file that the user chose. */
   public void save(Path chosen) {
     Draft draft = editor.draft();
-    background.execute(
-        () -> {
-          try {
-            Path target = PolicyFiles.targetFile(chosen, draft.language());
-            Draft written = PolicyFiles.write(draft, target);
-            uiThread.execute(
-                () -> {
-                  showError(null);
-                  editor.markSaved(written, target);
-                });
-          } catch (RefusedFileException e) {
-            uiThread.execute(() -> showError(e.refusalReason()));
-          }
+    background.execute(() -> {
+      try {
+        Path target = PolicyFiles.targetFile(chosen, draft.language());
+        Draft written = PolicyFiles.write(draft, target);
+        uiThread.execute(() -> {
+          showError(null);
+          editor.markSaved(written, target);
         });
+      } catch (RefusedFileException e) {
+        uiThread.execute(() -> showError(e.refusalReason()));
+      }
+    });
   }
 
   void showError(@Nullable Text text) {

@@ -41,17 +41,15 @@ public final class PolicyVersions {
 
   /** Reads the stored versions. */
   void load() {
-    background.execute(
-        () -> {
-          UserFile.Loaded<PolicyHistory> read = store.load();
-          uiThread.execute(
-              () -> {
-                loaded = true;
-                history = read.content();
-                problem = read.problem();
-                onChange.run();
-              });
-        });
+    background.execute(() -> {
+      UserFile.Loaded<PolicyHistory> read = store.load();
+      uiThread.execute(() -> {
+        loaded = true;
+        history = read.content();
+        problem = read.problem();
+        onChange.run();
+      });
+    });
   }
 
   /** Reports the active policy, which is stored if it is new. */

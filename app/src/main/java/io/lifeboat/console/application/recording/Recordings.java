@@ -99,11 +99,10 @@ public final class Recordings {
     List<Path> earlier = files();
     Path file = newFile(cluster.config().seed());
     Recorder recorder = Recorder.of(cluster, file, mostBytesEach, this::lock);
-    background.execute(
-        () -> {
-          cleanup().run(earlier);
-          cleanup().limitWarning(earlier).ifPresent(warnings);
-        });
+    background.execute(() -> {
+      cleanup().run(earlier);
+      cleanup().limitWarning(earlier).ifPresent(warnings);
+    });
     return recorder;
   }
 

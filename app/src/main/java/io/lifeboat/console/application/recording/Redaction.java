@@ -52,15 +52,14 @@ public final class Redaction implements UnaryOperator<String> {
   /** Replaces each path by a placeholder, longest first. */
   static Redaction of(Map<Path, String> words) {
     List<Map.Entry<String, String>> found = new ArrayList<>();
-    words.forEach(
-        (path, word) -> {
-          String plain = path.toAbsolutePath().normalize().toString();
-          for (String form : List.of(escapeJson(plain), escapeJson(plain.replace('\\', '/')))) {
-            if (form.length() >= SHORTEST) {
-              found.add(Map.entry(form, "‹" + word + "›"));
-            }
-          }
-        });
+    words.forEach((path, word) -> {
+      String plain = path.toAbsolutePath().normalize().toString();
+      for (String form : List.of(escapeJson(plain), escapeJson(plain.replace('\\', '/')))) {
+        if (form.length() >= SHORTEST) {
+          found.add(Map.entry(form, "‹" + word + "›"));
+        }
+      }
+    });
     found.sort((a, b) -> Integer.compare(b.getKey().length(), a.getKey().length()));
     Map<String, String> ordered = new LinkedHashMap<>();
     found.forEach(place -> ordered.putIfAbsent(place.getKey(), place.getValue()));

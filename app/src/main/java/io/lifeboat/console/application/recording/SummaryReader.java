@@ -103,13 +103,12 @@ public final class SummaryReader {
   public static boolean hasDrill(Path file) throws IOException {
     SummaryReader skim = new SummaryReader();
     try (HistoryTape tape = HistoryTape.open(file)) {
-      tape.readThrough(
-          (bytes, from, to, line) -> {
-            skim.readLine(tape, bytes, from, to, line);
-            if (skim.drill != null) {
-              throw new ReadingStopped();
-            }
-          });
+      tape.readThrough((bytes, from, to, line) -> {
+        skim.readLine(tape, bytes, from, to, line);
+        if (skim.drill != null) {
+          throw new ReadingStopped();
+        }
+      });
     } catch (ReadingStopped e) {
       log.debug("{} has a drill", file.getFileName());
     }

@@ -57,12 +57,8 @@ public record Achievements(List<DrillHistory.Attempt> history, List<Drill> drill
     Set<String> seen = new HashSet<>();
     return drills.stream()
         .filter(drill -> seen.add(drill.id()))
-        .flatMap(
-            drill ->
-                CaseResults.of(drill, history)
-                    .lastPass()
-                    .map(pass -> new Learnt(drill, pass))
-                    .stream())
+        .flatMap(drill ->
+            CaseResults.of(drill, history).lastPass().map(pass -> new Learnt(drill, pass)).stream())
         .sorted(Comparator.comparingInt(each -> -history.lastIndexOf(each.attempt())))
         .toList();
   }

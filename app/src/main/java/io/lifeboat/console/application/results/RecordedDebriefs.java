@@ -83,9 +83,8 @@ public record RecordedDebriefs(Recordings recordings) implements DebriefArchive 
             .orElse(Instant.MIN);
     return recordings.files().stream()
         .filter(Files::isRegularFile)
-        .map(
-            file ->
-                new Candidate(file, Recordings.isNamedAfter(file, attempt.seed()), startOf(file)))
+        .map(file ->
+            new Candidate(file, Recordings.isNamedAfter(file, attempt.seed()), startOf(file)))
         .filter(each -> each.mayLieBetween(previousEnd, end))
         .sorted(
             Comparator.comparing(Candidate::hasSeed)

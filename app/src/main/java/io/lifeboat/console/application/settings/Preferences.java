@@ -91,11 +91,10 @@ public record Preferences(
   }
 
   public Preferences withView(boolean nextDetails, Set<String> nextPages) {
-    return with(
-        draft -> {
-          draft.details = nextDetails;
-          draft.openedPages = nextPages;
-        });
+    return with(draft -> {
+      draft.details = nextDetails;
+      draft.openedPages = nextPages;
+    });
   }
 
   public Preferences withWindow(@Nullable WindowBounds next) {

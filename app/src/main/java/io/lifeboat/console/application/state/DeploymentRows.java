@@ -30,15 +30,14 @@ public final class DeploymentRows {
     Map<DeploymentMsg, Text> row = new HashMap<>();
     around
         .clockOf(node)
-        .ifPresent(
-            clock ->
-                row.put(
-                    DeploymentMsg.HOST,
-                    Text.of(
-                        clock.answers() ? DeploymentMsg.HOST_CLOCK : DeploymentMsg.HOST_SILENT,
-                        clock.host(),
-                        clock.aheadMicros() / 1_000.0,
-                        clock.errorMicros() / 1_000.0)));
+        .ifPresent(clock ->
+            row.put(
+                DeploymentMsg.HOST,
+                Text.of(
+                    clock.answers() ? DeploymentMsg.HOST_CLOCK : DeploymentMsg.HOST_SILENT,
+                    clock.host(),
+                    clock.aheadMicros() / 1_000.0,
+                    clock.errorMicros() / 1_000.0)));
     Fact.ProcessFigures f = around.processes().get(node);
     if (f != null
         && !state.cluster().links().isUnresponsive(node)
@@ -65,34 +64,31 @@ public final class DeploymentRows {
     Map<DeploymentMsg, Text> row = new HashMap<>();
     around
         .certificateOf(node)
-        .ifPresent(
-            certificate -> {
-              long refused =
-                  around.certificates().refused().stream()
-                      .filter(link -> link.from().equals(node))
-                      .count();
-              String fingerprint = certificate.fingerprint();
-              row.put(
-                  DeploymentMsg.FINGERPRINT,
-                  Text.of(
-                      DeploymentMsg.PLAIN,
-                      fingerprint.substring(0, Math.min(fingerprint.length(), FINGERPRINT_SHOWN))));
-              row.put(
-                  DeploymentMsg.EXPIRES,
-                  Text.of(
-                      DeploymentMsg.EXPIRES_AT,
-                      TIME.format(
-                          Instant.ofEpochMilli(certificate.untilMillis())
-                              .atZone(ZoneId.systemDefault())),
-                      certificate.percentLeft()));
-              row.put(
-                  DeploymentMsg.CONNECTIONS,
-                  Text.of(
-                      refused == 0
-                          ? DeploymentMsg.CONNECTIONS_FINE
-                          : DeploymentMsg.CONNECTIONS_REFUSED,
-                      refused));
-            });
+        .ifPresent(certificate -> {
+          long refused =
+              around.certificates().refused().stream()
+                  .filter(link -> link.from().equals(node))
+                  .count();
+          String fingerprint = certificate.fingerprint();
+          row.put(
+              DeploymentMsg.FINGERPRINT,
+              Text.of(
+                  DeploymentMsg.PLAIN,
+                  fingerprint.substring(0, Math.min(fingerprint.length(), FINGERPRINT_SHOWN))));
+          row.put(
+              DeploymentMsg.EXPIRES,
+              Text.of(
+                  DeploymentMsg.EXPIRES_AT,
+                  TIME.format(
+                      Instant.ofEpochMilli(certificate.untilMillis())
+                          .atZone(ZoneId.systemDefault())),
+                  certificate.percentLeft()));
+          row.put(
+              DeploymentMsg.CONNECTIONS,
+              Text.of(
+                  refused == 0 ? DeploymentMsg.CONNECTIONS_FINE : DeploymentMsg.CONNECTIONS_REFUSED,
+                  refused));
+        });
     long ahead = around.certificates().clocksAhead().getOrDefault(node, 0L);
     if (ahead != 0 || !row.isEmpty()) {
       row.put(DeploymentMsg.CLOCK, Text.of(DeploymentMsg.CLOCK_OFF, ahead / 60.0));
@@ -109,9 +105,8 @@ public final class DeploymentRows {
     Topology topology = state.topology();
     List<String> needed =
         topology.running().stream()
-            .filter(
-                node ->
-                    around.withoutHostOf(node, topology).availableCount(null) < topology.quorum())
+            .filter(node ->
+                around.withoutHostOf(node, topology).availableCount(null) < topology.quorum())
             .map(node -> around.hosts().getOrDefault(node, ""))
             .distinct()
             .sorted()

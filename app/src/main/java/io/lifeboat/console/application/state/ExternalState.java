@@ -105,12 +105,11 @@ public record ExternalState(
   /** The members whose last scrape has this figure above its threshold, with their values. */
   public Map<NodeId, Double> exceeding(MemberMetric metric) {
     Map<NodeId, Double> found = new TreeMap<>();
-    metrics.forEach(
-        (node, values) -> {
-          if (metric.isExceededIn(values)) {
-            found.put(node, values.getOrDefault(metric, 0.0));
-          }
-        });
+    metrics.forEach((node, values) -> {
+      if (metric.isExceededIn(values)) {
+        found.put(node, values.getOrDefault(metric, 0.0));
+      }
+    });
     return found;
   }
 

@@ -95,10 +95,9 @@ public record LinksState(
     LinkState linkState = link(from, to);
     return linkState.cut()
         || linkState.disturbances().stream()
-            .anyMatch(
-                disturbance ->
-                    disturbance.touches(MessageKind.CLIENT)
-                        && (disturbance.effect().cut() || disturbance.hold()));
+            .anyMatch(disturbance ->
+                disturbance.touches(MessageKind.CLIENT)
+                    && (disturbance.effect().cut() || disturbance.hold()));
   }
 
   private static boolean isAmong(Link link, Collection<NodeId> nodes) {

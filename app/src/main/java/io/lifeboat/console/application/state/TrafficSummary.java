@@ -124,17 +124,14 @@ public record TrafficSummary(
     for (Fact.GatewayFigures period : periods) {
       List<DueRequests> due = period.requests();
       if (due != null) {
-        due.forEach(
-            each ->
-                rates.merge(
-                    each.priority(), RequestRates.of(each.counts(), seconds), RequestRates::plus));
+        due.forEach(each ->
+            rates.merge(
+                each.priority(), RequestRates.of(each.counts(), seconds), RequestRates::plus));
       } else {
         period.classes().stream()
             .filter(each -> each.kind() != RequestKind.ADMIN)
-            .forEach(
-                each ->
-                    rates.merge(
-                        each.priority(), RequestRates.of(each, seconds), RequestRates::plus));
+            .forEach(each ->
+                rates.merge(each.priority(), RequestRates.of(each, seconds), RequestRates::plus));
       }
     }
     return rates;

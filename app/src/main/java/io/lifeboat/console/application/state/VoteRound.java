@@ -98,11 +98,10 @@ public record VoteRound(
   }
 
   public VoteRound withResult(long atMicros, boolean asWon) {
-    return with(
-        draft -> {
-          draft.endedAtMicros = atMicros;
-          draft.won = asWon;
-        });
+    return with(draft -> {
+      draft.endedAtMicros = atMicros;
+      draft.won = asWon;
+    });
   }
 
   /** Adds a response after the end of the round. Only the first one of a node counts. */

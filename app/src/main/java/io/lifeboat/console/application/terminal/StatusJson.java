@@ -44,12 +44,11 @@ final class StatusJson {
             () -> root.putNull("store"));
     ObjectNode degradation = root.putObject("degradation");
     new TreeMap<>(state.degradation().switches())
-        .forEach(
-            (degradeSwitch, switchState) ->
-                degradation
-                    .putObject(kebabCase(degradeSwitch))
-                    .put("on", switchState.isTurnedOn())
-                    .put("position", kebabCase(switchState.position())));
+        .forEach((degradeSwitch, switchState) ->
+            degradation
+                .putObject(kebabCase(degradeSwitch))
+                .put("on", switchState.isTurnedOn())
+                .put("position", kebabCase(switchState.position())));
     StatusTable.switchesOn(state).forEach(root.putArray("switchesOn")::add);
     ArrayNode faults = root.put("faultsLocked", state.areFaultsLocked()).putArray("faults");
     state

@@ -121,12 +121,11 @@ final class StatusTable {
     List<Text> faults =
         Stream.concat(
                 state.faults().stream()
-                    .map(
-                        each ->
-                            Text.of(
-                                TerminalMsg.FAULT,
-                                each.id(),
-                                FaultKindNames.noun(each.kindWord(), each.targets()))),
+                    .map(each ->
+                        Text.of(
+                            TerminalMsg.FAULT,
+                            each.id(),
+                            FaultKindNames.noun(each.kindWord(), each.targets()))),
                 state.ledger().damage().stream()
                     .map(each -> Text.of(TerminalMsg.DAMAGED, each.node()))
                     .distinct())
@@ -152,19 +151,18 @@ final class StatusTable {
   private static List<Text> degradeSwitches(ConsoleState state) {
     List<Text> shown = new ArrayList<>();
     new TreeMap<>(state.degradation().switches())
-        .forEach(
-            (degradeSwitch, switchState) -> {
-              if (switchState.on() || switchState.isForced()) {
-                shown.add(
-                    Text.of(
-                        switch (switchState.position()) {
-                          case AUTO -> TerminalMsg.BY_POLICY;
-                          case FORCED_ON -> TerminalMsg.FORCED_ON;
-                          case FORCED_OFF -> TerminalMsg.FORCED_OFF;
-                        },
-                        EnumNames.kebabCase(degradeSwitch)));
-              }
-            });
+        .forEach((degradeSwitch, switchState) -> {
+          if (switchState.on() || switchState.isForced()) {
+            shown.add(
+                Text.of(
+                    switch (switchState.position()) {
+                      case AUTO -> TerminalMsg.BY_POLICY;
+                      case FORCED_ON -> TerminalMsg.FORCED_ON;
+                      case FORCED_OFF -> TerminalMsg.FORCED_OFF;
+                    },
+                    EnumNames.kebabCase(degradeSwitch)));
+          }
+        });
     return shown;
   }
 

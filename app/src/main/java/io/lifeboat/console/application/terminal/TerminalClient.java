@@ -65,11 +65,9 @@ public final class TerminalClient {
                     .count();
         return open == 1 || !process.isEmpty()
             ? reply
-            : reply.map(
-                it ->
-                    it.withNote(
-                        messages.get(
-                            TerminalMsg.SEVERAL, open, console.engine(), console.process())));
+            : reply.map(it ->
+                it.withNote(
+                    messages.get(TerminalMsg.SEVERAL, open, console.engine(), console.process())));
       }
     }
     return Optional.empty();

@@ -136,18 +136,14 @@ public final class TypedStep {
       throw new MistakeException(Text.of(TerminalMsg.NEEDS_SCENARIO, shown), null);
     }
     return KeywordMatcher.find(typed, names())
-        .orElseThrow(
-            () ->
-                new MistakeException(
-                    KeywordMatcher.nearest(typed, names())
-                        .or(
-                            () ->
-                                names().stream()
-                                    .filter(name -> name.startsWith(typed + "-"))
-                                    .findFirst())
-                        .map(near -> Text.of(TerminalMsg.UNKNOWN_STEP_NEAR, shown, near))
-                        .orElseGet(() -> Text.of(TerminalMsg.UNKNOWN_STEP, shown)),
-                    null));
+        .orElseThrow(() ->
+            new MistakeException(
+                KeywordMatcher.nearest(typed, names())
+                    .or(() ->
+                        names().stream().filter(name -> name.startsWith(typed + "-")).findFirst())
+                    .map(near -> Text.of(TerminalMsg.UNKNOWN_STEP_NEAR, shown, near))
+                    .orElseGet(() -> Text.of(TerminalMsg.UNKNOWN_STEP, shown)),
+                null));
   }
 
   private static Map<String, String> assign(String name, List<String> words)

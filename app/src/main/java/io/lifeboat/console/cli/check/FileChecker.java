@@ -115,12 +115,11 @@ public record FileChecker(Terminal terminal, Messages messages) {
             .or(() -> check.drill().map(drill -> drill.initialCluster().config(0)));
     return cluster
         .flatMap(it -> NotOffered.cluster(it.engine(), it.tolerance(), it.hosting().placement()))
-        .map(
-            reason ->
-                new Diagnostic(
-                    check.positionOf(ClusterFields.ENGINE),
-                    check.drill().isEmpty(),
-                    Phrases.toText(reason)));
+        .map(reason ->
+            new Diagnostic(
+                check.positionOf(ClusterFields.ENGINE),
+                check.drill().isEmpty(),
+                Phrases.toText(reason)));
   }
 
   /** Only a scenario can name a policy of the user's. */

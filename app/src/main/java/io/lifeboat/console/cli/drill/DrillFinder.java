@@ -55,12 +55,11 @@ public final class DrillFinder {
       throws UserErrorException {
     ClusterConfig config =
         DrillCluster.config(drill, seed)
-            .orElseThrow(
-                () ->
-                    new UserErrorException(
-                        CliMsg.MISTAKE_NO_SUCH_POLICY,
-                        String.valueOf(drill.initialCluster().policy()),
-                        PolicyCommands.allFiles()));
+            .orElseThrow(() ->
+                new UserErrorException(
+                    CliMsg.MISTAKE_NO_SUCH_POLICY,
+                    String.valueOf(drill.initialCluster().policy()),
+                    PolicyCommands.allFiles()));
     EngineOptions.requireAvailable(config);
     Optional<Text> unavailable = DrillCluster.findObstacle(drill, seed);
     if (unavailable.isPresent()) {

@@ -48,23 +48,21 @@ final class HuntOutput implements HuntListener {
     String text =
         unfinished.values().stream()
             .findFirst()
-            .map(
-                finding ->
-                    messages.get(
-                        HuntMsg.PROGRESS_SHRINKING,
-                        time(),
-                        seed(finding),
-                        finding.plan().size(),
-                        progress.extraRuns()))
-            .orElseGet(
-                () ->
-                    messages.get(
-                        HuntMsg.PROGRESS,
-                        time(),
-                        progress.runs(),
-                        progress.undecided(),
-                        progress.findings(),
-                        progress.atOnce()));
+            .map(finding ->
+                messages.get(
+                    HuntMsg.PROGRESS_SHRINKING,
+                    time(),
+                    seed(finding),
+                    finding.plan().size(),
+                    progress.extraRuns()))
+            .orElseGet(() ->
+                messages.get(
+                    HuntMsg.PROGRESS,
+                    time(),
+                    progress.runs(),
+                    progress.undecided(),
+                    progress.findings(),
+                    progress.atOnce()));
     if (line.isShown()) {
       line.update(text, false);
     } else if (elapsedMs - printedMs >= LINE_EVERY_MS) {

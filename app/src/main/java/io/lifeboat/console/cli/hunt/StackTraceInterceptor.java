@@ -40,12 +40,11 @@ final class StackTraceInterceptor implements AutoCloseable {
     collector.setContext(root.getLoggerContext());
     collector.start();
     root.addAppender(collector);
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, error) -> {
-          if (!MemoryWatchdog.takes(error)) {
-            root.error("Uncaught in thread {}", thread.getName(), error);
-          }
-        });
+    Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
+      if (!MemoryWatchdog.takes(error)) {
+        root.error("Uncaught in thread {}", thread.getName(), error);
+      }
+    });
   }
 
   @Override

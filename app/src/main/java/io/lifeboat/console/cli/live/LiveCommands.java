@@ -58,12 +58,9 @@ public final class LiveCommands {
       throws UserErrorException {
     return ReplyPrinter.print(
         ask(context.messages(), null, kind, words)
-            .orElseThrow(
-                () ->
-                    new UserErrorException(
-                        SocketFile.isSupported()
-                            ? TerminalMsg.NO_CONSOLE
-                            : TerminalMsg.NO_SOCKETS)),
+            .orElseThrow(() ->
+                new UserErrorException(
+                    SocketFile.isSupported() ? TerminalMsg.NO_CONSOLE : TerminalMsg.NO_SOCKETS)),
         context.terminal(),
         ReplyPrinter.writesToScreen());
   }

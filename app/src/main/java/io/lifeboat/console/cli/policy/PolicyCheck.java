@@ -113,11 +113,10 @@ public final class PolicyCheck {
     Map<String, Map<String, String>> words = new LinkedHashMap<>();
     table
         .treatments()
-        .forEach(
-            (request, treatment) ->
-                words
-                    .computeIfAbsent(request.kind().name(), kind -> new LinkedHashMap<>())
-                    .put(request.priority().name(), treatment.name()));
+        .forEach((request, treatment) ->
+            words
+                .computeIfAbsent(request.kind().name(), kind -> new LinkedHashMap<>())
+                .put(request.priority().name(), treatment.name()));
     return words;
   }
 }

@@ -71,10 +71,8 @@ public final class PolicyCommands extends CommandGroup {
       }
       PolicySource source =
           BuiltInPolicies.find(nameArgument)
-              .orElseThrow(
-                  () ->
-                      new UserErrorException(
-                          CliMsg.MISTAKE_NO_SUCH_POLICY, nameArgument, allFiles()));
+              .orElseThrow(() ->
+                  new UserErrorException(CliMsg.MISTAKE_NO_SUCH_POLICY, nameArgument, allFiles()));
       terminal.out().print(source.text());
       terminal.out().flush();
       return ExitCode.HOLDS;

@@ -153,11 +153,10 @@ final class EventPrinter implements RunListener, AutoCloseable {
   private static boolean isReadResult(Fact fact, ConsoleState state) {
     return fact instanceof Fact.CommandCompleted completed
         && state.commands().stream()
-            .anyMatch(
-                asked ->
-                    asked.id().equals(completed.id())
-                        && (asked.command() instanceof OperatorCommand.ClientRead
-                            || asked.command() instanceof OperatorCommand.LocalRead));
+            .anyMatch(asked ->
+                asked.id().equals(completed.id())
+                    && (asked.command() instanceof OperatorCommand.ClientRead
+                        || asked.command() instanceof OperatorCommand.LocalRead));
   }
 
   /** A snapshot is sent in many parts but gets only one line. */

@@ -129,16 +129,15 @@ public final class RunCommand extends BaseCommand {
       printHeadline(console, scenario);
     }
     try {
-      return InterruptHandler.runInterruptibly(
-          () ->
-              times == 1
-                  ? runOnce(
-                      scenario,
-                      ToleranceOptions.config(scenario, seed).withDataDirectory(directory),
-                      history,
-                      report)
-                  : new RepeatedRun(runner, directory, report, messages)
-                      .run(scenario, seed, times, verbosity(), history));
+      return InterruptHandler.runInterruptibly(() ->
+          times == 1
+              ? runOnce(
+                  scenario,
+                  ToleranceOptions.config(scenario, seed).withDataDirectory(directory),
+                  history,
+                  report)
+              : new RepeatedRun(runner, directory, report, messages)
+                  .run(scenario, seed, times, verbosity(), history));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       console.println(messages.get(CliMsg.RUN_INTERRUPTED));

@@ -170,9 +170,8 @@ record ShellStartup(Path folder, ShellEnvironment environment, String mark) {
     // The plain variable lets the manual's commands work without "env:".
     environment
         .variables()
-        .forEach(
-            (name, value) ->
-                lines.add("$%1$s = $env:%1$s = %2$s".formatted(name, forPowerShell(value))));
+        .forEach((name, value) ->
+            lines.add("$%1$s = $env:%1$s = %2$s".formatted(name, forPowerShell(value))));
     lines.add("$env:PATH = " + forPowerShell(environment.pathPrefix()) + " + $env:PATH");
     lines.add("if ($env:no_proxy -ne '*') { $env:no_proxy = \"" + LOOPBACK + ",$env:no_proxy\" }");
     // In Windows PowerShell, "curl" is another command.

@@ -148,12 +148,11 @@ public final class RestoreCommand extends BaseCommand {
   private int restore(Path backup, ClusterConfig config, BackupInfo info, String data) {
     try (Cluster cluster = context.clusters().apply(config)) {
       CompletableFuture<Void> ready = new CompletableFuture<>();
-      cluster.subscribe(
-          record -> {
-            if (record.fact() instanceof Fact.LeaderReady) {
-              ready.complete(null);
-            }
-          });
+      cluster.subscribe(record -> {
+        if (record.fact() instanceof Fact.LeaderReady) {
+          ready.complete(null);
+        }
+      });
       cluster.start().toCompletableFuture().get(START_LIMIT_S, TimeUnit.SECONDS);
       ready.get(START_LIMIT_S, TimeUnit.SECONDS);
       Outcome outcome =

@@ -30,9 +30,8 @@ final class BlockingOverlay extends StackPane {
     setVisible(false);
     // Consuming an event in one filter does not hide it from the root's other filters.
     EventDispatcher usual = root.getEventDispatcher();
-    root.setEventDispatcher(
-        (event, tail) ->
-            isVisible() && event instanceof KeyEvent ? null : usual.dispatchEvent(event, tail));
+    root.setEventDispatcher((event, tail) ->
+        isVisible() && event instanceof KeyEvent ? null : usual.dispatchEvent(event, tail));
   }
 
   /**

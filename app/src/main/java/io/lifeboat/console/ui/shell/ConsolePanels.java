@@ -132,11 +132,10 @@ final class ConsolePanels {
   private void register(Page page) {
     registry.add(centre, page.panel());
     page.tabs()
-        .ifPresent(
-            tabs -> {
-              registry.registerDeck(page.id(), tabs.tabs());
-              tabs.places().forEach((name, open) -> registry.addPlace(name, page.id(), open));
-            });
+        .ifPresent(tabs -> {
+          registry.registerDeck(page.id(), tabs.tabs());
+          tabs.places().forEach((name, open) -> registry.addPlace(name, page.id(), open));
+        });
   }
 
   /** A page that the cluster's set-up has put in the rail leaves it with that cluster. */

@@ -279,20 +279,18 @@ public final class ConsoleWindow implements Navigator {
         .subscribe((_, size) -> appearance.setWindowSize(size.getWidth(), size.getHeight()));
     appearance
         .themeProperty()
-        .addListener(
-            (o, was, is) -> {
-              panels.ring().setPalette(is.palette());
-              restyle();
-            });
+        .addListener((o, was, is) -> {
+          panels.ring().setPalette(is.palette());
+          restyle();
+        });
     appearance.textScaleProperty().addListener((o, was, is) -> restyle());
     StyleSheetReloader.onChange(this::restyle);
     i18n.languageProperty()
-        .addListener(
-            (o, was, is) -> {
-              panels.ring().refresh();
-              footer.show(display.shown());
-              stage.setTitle(RoleMarks.title(role, i18n));
-            });
+        .addListener((o, was, is) -> {
+          panels.ring().refresh();
+          footer.show(display.shown());
+          stage.setTitle(RoleMarks.title(role, i18n));
+        });
   }
 
   /** Does nothing once the scene shows another cluster. */
@@ -343,10 +341,8 @@ public final class ConsoleWindow implements Navigator {
     stageMenu.setOnDemonstrate(reopen);
     display
         .presentingProperty()
-        .addListener(
-            (o, was, is) ->
-                afterwards.accept(
-                    Optional.of(talk).filter(Talk::isUnfinished).map(Talk::bookmark)));
+        .addListener((o, was, is) ->
+            afterwards.accept(Optional.of(talk).filter(Talk::isUnfinished).map(Talk::bookmark)));
   }
 
   /**
@@ -568,11 +564,10 @@ public final class ConsoleWindow implements Navigator {
   private void showDrillAndClass() {
     panels
         .drills()
-        .ifPresent(
-            drills -> {
-              drills.show();
-              body.setCover(drills.showCover());
-            });
+        .ifPresent(drills -> {
+          drills.show();
+          body.setCover(drills.showCover());
+        });
     classBanner.ifPresent(ClassBanner::show);
     if (quitQuestion != null && !isDrillRunning()) {
       quitQuestion.close();

@@ -82,12 +82,11 @@ final class Overlays {
     holdOverlay = new BlockingOverlay("held", root, i18n);
     holdOverlay.setMessage(InstructorMsg.HELD, false);
     team =
-        new Lazy<>(
-            () -> {
-              TeamBar bar = new TeamBar(i18n);
-              body.showAbovePage(bar);
-              return bar;
-            });
+        new Lazy<>(() -> {
+          TeamBar bar = new TeamBar(i18n);
+          body.showAbovePage(bar);
+          return bar;
+        });
     closingNotice = Labels.line(i18n.bind(UiMsg.CLOSING), "overlay-words");
     closingNotice.setId("closing");
     closingNotice.setVisible(false);

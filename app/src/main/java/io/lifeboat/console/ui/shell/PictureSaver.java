@@ -69,15 +69,13 @@ final class PictureSaver {
     String name = NAME.format(LocalDateTime.now(ZoneId.systemDefault())) + PngFile.SUFFIX;
     files
         .save(owner, i18n.text(SpeakerMsg.PICTURE_KIND), PngFile.SUFFIX, name)
-        .ifPresent(
-            file ->
-                Thread.ofPlatform()
-                    .name("save-picture")
-                    .start(
-                        () -> {
-                          Text outcome = write(file, pixels);
-                          FxThread.later(() -> showMessage.accept(i18n.text(outcome)));
-                        }));
+        .ifPresent(file ->
+            Thread.ofPlatform()
+                .name("save-picture")
+                .start(() -> {
+                  Text outcome = write(file, pixels);
+                  FxThread.later(() -> showMessage.accept(i18n.text(outcome)));
+                }));
   }
 
   private static Text write(Path file, int[] pixels) {

@@ -137,10 +137,8 @@ final class ReplayCoordinator {
     if (shown != null) {
       shown
           .commands()
-          .forEach(
-              (name, run) ->
-                  all.add(
-                      new PaletteEntry(i18n.text(name), "", shown.shortcutText(name), true, run)));
+          .forEach((name, run) ->
+              all.add(new PaletteEntry(i18n.text(name), "", shown.shortcutText(name), true, run)));
     }
     return all;
   }

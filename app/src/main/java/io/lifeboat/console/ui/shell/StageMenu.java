@@ -91,15 +91,12 @@ final class StageMenu {
     return open == null
         ? List.of()
         : BuiltInDemos.all().stream()
-            .map(
-                demo ->
-                    PaletteEntry.of(
-                        i18n.text(
-                            PresentMsg.DEMO_BEGIN,
-                            demo.title().in(i18n.language()),
-                            demo.minutes()),
-                        "",
-                        () -> open.accept(demo)))
+            .map(demo ->
+                PaletteEntry.of(
+                    i18n.text(
+                        PresentMsg.DEMO_BEGIN, demo.title().in(i18n.language()), demo.minutes()),
+                    "",
+                    () -> open.accept(demo)))
             .toList();
   }
 }

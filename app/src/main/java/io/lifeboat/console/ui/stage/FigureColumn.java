@@ -40,10 +40,9 @@ final class FigureColumn extends VBox {
     getChildren().addAll(newCluster, unserved, written, lost, logs);
     setMinHeight(0);
     heightProperty()
-        .subscribe(
-            height ->
-                pseudoClassStateChanged(
-                    LOW, height.doubleValue() < LOW_EMS * Themes.textPx(appearance.textScale())));
+        .subscribe(height ->
+            pseudoClassStateChanged(
+                LOW, height.doubleValue() < LOW_EMS * Themes.textPx(appearance.textScale())));
   }
 
   /**

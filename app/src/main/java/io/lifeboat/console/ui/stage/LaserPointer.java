@@ -35,11 +35,10 @@ public final class LaserPointer extends Pane {
     setVisible(false);
     root.addEventFilter(MouseEvent.MOUSE_MOVED, this::onMouseMoved);
     root.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::onMouseMoved);
-    on.addListener(
-        (o, was, is) -> {
-          setVisible(is);
-          root.setCursor(is ? Cursor.NONE : null);
-        });
+    on.addListener((o, was, is) -> {
+      setVisible(is);
+      root.setCursor(is ? Cursor.NONE : null);
+    });
   }
 
   public BooleanProperty enabledProperty() {

@@ -83,9 +83,8 @@ public final class Presentation {
     display.presentingProperty().addListener((o, was, is) -> setPresenting(is));
     display.frozenProperty().addListener((o, was, is) -> replay.stop());
     display.addPickListener(this::onNodePicked);
-    actions.setOnSubmitted(
-        command ->
-            talk().ifPresent(it -> it.onSpeakerCommand(command).forEach(actions::submitStep)));
+    actions.setOnSubmitted(command ->
+        talk().ifPresent(it -> it.onSpeakerCommand(command).forEach(actions::submitStep)));
   }
 
   /** The black stage and the pointer, which must be placed above everything else. */

@@ -138,15 +138,13 @@ public final class StageChooser extends StackPane {
     }
     FlowPane chapters = new FlowPane(6, 3);
     demo.chapters()
-        .forEach(
-            (number, chapter) -> {
-              Button jump =
-                  Buttons.of(
-                      "present-chapter-" + number, () -> demonstrate.accept(demo.from(number)));
-              jump.setText(chapter.title().in(i18n.language()));
-              jump.setMnemonicParsing(false);
-              chapters.getChildren().add(jump);
-            });
+        .forEach((number, chapter) -> {
+          Button jump =
+              Buttons.of("present-chapter-" + number, () -> demonstrate.accept(demo.from(number)));
+          jump.setText(chapter.title().in(i18n.language()));
+          jump.setMnemonicParsing(false);
+          chapters.getChildren().add(jump);
+        });
     VBox column = column(PresentMsg.RESUME, List.of(button));
     column.getChildren().add(chapters);
     return column;

@@ -176,11 +176,8 @@ class ClassResumeTest {
 
     try (Stream<Path> files = Files.walk(parent)) {
       assertThat(files.filter(Files::isRegularFile).toList())
-          .allSatisfy(
-              file ->
-                  assertThat(file)
-                      .content()
-                      .doesNotContain(server.line().secret(), "certificate\":"));
+          .allSatisfy(file ->
+              assertThat(file).content().doesNotContain(server.line().secret(), "certificate\":"));
     }
     assertThatThrownBy(() -> ClassServer.resume(folder, null, null))
         .isInstanceOf(IOException.class);

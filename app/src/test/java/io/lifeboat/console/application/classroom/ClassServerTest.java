@@ -266,9 +266,8 @@ class ClassServerTest {
     server.end();
 
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> new ScriptedSeat(server.line()).close())
-                    .isInstanceOf(IOException.class));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> new ScriptedSeat(server.line()).close())
+                .isInstanceOf(IOException.class));
   }
 }

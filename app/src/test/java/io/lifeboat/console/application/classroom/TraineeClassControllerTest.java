@@ -112,13 +112,12 @@ class TraineeClassControllerTest {
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(20))
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              for (Runnable task = home.poll(); task != null; task = home.poll()) {
-                task.run();
-              }
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          for (Runnable task = home.poll(); task != null; task = home.poll()) {
+            task.run();
+          }
+          return condition.getAsBoolean();
+        });
   }
 
   private void pass(long ms) {

@@ -66,10 +66,9 @@ class ScenarioTablesTest {
   private static Stream<FaultDefinition<?>> faults() {
     return Faults.ALL.stream()
         .filter(fault -> StepKinds.names().contains(fault.word()))
-        .filter(
-            fault ->
-                fault.description().targets().isNode()
-                    || fault.description().targets() == Targets.CLUSTER);
+        .filter(fault ->
+            fault.description().targets().isNode()
+                || fault.description().targets() == Targets.CLUSTER);
   }
 
   private static ManualTable faultTable() {

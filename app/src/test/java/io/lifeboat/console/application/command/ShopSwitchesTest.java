@@ -65,9 +65,8 @@ class ShopSwitchesTest {
       shop.awaitStanding(ShopRequest.PRODUCT_PAGE, Standing.OLD_DATA);
 
       shop.click(STALE_READS);
-      shop.await(
-          state ->
-              state.degradation().switches().values().stream().noneMatch(SwitchState::isForced));
+      shop.await(state ->
+          state.degradation().switches().values().stream().noneMatch(SwitchState::isForced));
       shop.awaitStanding(ShopRequest.PRODUCT_PAGE, unaided);
     }
   }
@@ -122,10 +121,9 @@ class ShopSwitchesTest {
           new ForceSwitch(name, SwitchFlip.next(name, state), "Ada", "", null, false);
       List<ForceSwitch> commands = SwitchFlip.commands(wanted, state);
       commands.forEach(cluster::submit);
-      await(
-          now ->
-              commands.stream()
-                  .allMatch(each -> SwitchFlip.positionOf(each.name(), now) == each.position()));
+      await(now ->
+          commands.stream()
+              .allMatch(each -> SwitchFlip.positionOf(each.name(), now) == each.position()));
     }
 
     /** Reads the forecast at the full load, flips the switch, and flips it back. */
@@ -133,12 +131,11 @@ class ShopSwitchesTest {
         DegradeSwitch name, int offered, ToDoubleFunction<RequestRates> outcome) {
       long from = store.latest().nowMicros();
       ConsoleState before =
-          await(
-              state ->
-                  state.nowMicros() > from + 2_000_000
-                      && TrafficSummary.acrossFlips(state)
-                          .filter(all -> Math.abs(all.total().offered() / offered - 1) < 0.03)
-                          .isPresent());
+          await(state ->
+              state.nowMicros() > from + 2_000_000
+                  && TrafficSummary.acrossFlips(state)
+                      .filter(all -> Math.abs(all.total().offered() / offered - 1) < 0.03)
+                      .isPresent());
       SwitchForecast.Effect promised = SwitchForecast.of(before).orElseThrow().effectOf(name);
       assertThat(promised.perSecond()).as("%s", name).isPositive();
       double expected = name == STALE_READS ? promised.answeredPerSecond() : promised.perSecond();
@@ -148,27 +145,25 @@ class ShopSwitchesTest {
       // A figure that only passes through the promised one does not keep the promise.
       Awaitility.await()
           .atMost(LIMIT)
-          .untilAsserted(
-              () -> {
-                ConsoleState state = store.latest();
-                assertThat(state.nowMicros()).isGreaterThan(flipped + 5_000_000);
-                RequestRates rates =
-                    TrafficSummary.of(
-                            state.degradation().gateway().since(state.nowMicros() - 4_000_000))
-                        .total();
-                assertThat(outcome.applyAsDouble(rates))
-                    .as("%s", name)
-                    .isCloseTo(expected, withinPercentage(expected < 5 ? 40 : 10));
-              });
+          .untilAsserted(() -> {
+            ConsoleState state = store.latest();
+            assertThat(state.nowMicros()).isGreaterThan(flipped + 5_000_000);
+            RequestRates rates =
+                TrafficSummary.of(
+                        state.degradation().gateway().since(state.nowMicros() - 4_000_000))
+                    .total();
+            assertThat(outcome.applyAsDouble(rates))
+                .as("%s", name)
+                .isCloseTo(expected, withinPercentage(expected < 5 ? 40 : 10));
+          });
       click(name);
       return promised;
     }
 
     void awaitStanding(ShopRequest request, Standing standing) {
-      await(
-          state ->
-              CustomerExperience.now(state).stream()
-                  .anyMatch(each -> each.request() == request && each.standing() == standing));
+      await(state ->
+          CustomerExperience.now(state).stream()
+              .anyMatch(each -> each.request() == request && each.standing() == standing));
     }
 
     ConsoleState await(Predicate<ConsoleState> condition) {

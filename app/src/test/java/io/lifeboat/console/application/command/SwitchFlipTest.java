@@ -59,13 +59,12 @@ class SwitchFlipTest {
     facts.add(
         new Fact.TreatmentsChanged(
             RequestClass.values().stream()
-                .map(
-                    each ->
-                        new ClassTreatment(
-                            each.kind(),
-                            each.priority(),
-                            table.treatment(each),
-                            table.decision(each).cause()))
+                .map(each ->
+                    new ClassTreatment(
+                        each.kind(),
+                        each.priority(),
+                        table.treatment(each),
+                        table.decision(each).cause()))
                 .toList(),
             health));
     for (DegradeSwitch each : DegradeSwitch.values()) {

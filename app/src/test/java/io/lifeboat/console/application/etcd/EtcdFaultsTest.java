@@ -98,13 +98,11 @@ class EtcdFaultsTest {
     try (EtcdTerminal etcd = new EtcdTerminal(home, 3)) {
       Queue<Fact.OutputSampled> samples = new ConcurrentLinkedQueue<>();
       var _ =
-          etcd.cluster.subscribe(
-              record -> {
-                if (record.fact() instanceof Fact.OutputSampled f
-                    && f.sign() == TroubleSign.NO_FILES) {
-                  samples.add(f);
-                }
-              });
+          etcd.cluster.subscribe(record -> {
+            if (record.fact() instanceof Fact.OutputSampled f && f.sign() == TroubleSign.NO_FILES) {
+              samples.add(f);
+            }
+          });
       etcd.carryOut(new NemesisCommand.DeleteWal(N2));
       assertThat(etcd.run(new NemesisCommand.DeleteWal(NodeId.of(3))).explanation())
           .isEqualTo(Explanation.COPY_IS_NEEDED.of(NodeId.of(3)));
@@ -157,11 +155,10 @@ class EtcdFaultsTest {
               false,
               (command, now) -> CommandService.checkWithAllRights(command, now).isAllowed(),
               System.nanoTime());
-      etcd.awaitState(
-          state -> {
-            healing.nextCommands(state, System.nanoTime()).forEach(etcd::run);
-            return healing.isFinished();
-          });
+      etcd.awaitState(state -> {
+        healing.nextCommands(state, System.nanoTime()).forEach(etcd::run);
+        return healing.isFinished();
+      });
 
       etcd.awaitState(healing::isNormal);
       etcd.type("ls $LIFEBOAT_DATA/" + node + "/member/wal/*.wal");
@@ -190,10 +187,9 @@ class EtcdFaultsTest {
           .isInstanceOf(Outcome.Fail.class);
 
       etcd.carryOut(new NemesisCommand.CauseHazard(NodeId.of(1), Hazard.EXPIRE_CERTIFICATE, 0, 0));
-      etcd.awaitState(
-          state ->
-              state.service().downSinceMicros() != null
-                  && isRaised(AlarmKind.CERTIFICATE_REFUSED, state));
+      etcd.awaitState(state ->
+          state.service().downSinceMicros() != null
+              && isRaised(AlarmKind.CERTIFICATE_REFUSED, state));
       etcd.carryOut(new OperatorCommand.RestartNode(NodeId.of(1), 0));
       etcd.type(sign); // it lacks the member's address
       etcd.awaitState(state -> !isRaised(AlarmKind.CERTIFICATE_EXPIRING, state));
@@ -241,10 +237,9 @@ class EtcdFaultsTest {
         etcd.carryOut(new NemesisCommand.SlowDisk(N2, 350, 0));
         etcd.carryOut(new NemesisCommand.GrowStore(0, 256_000, 0));
         etcd.run(new OperatorCommand.TransferLeadership(NodeId.of(1)));
-        etcd.awaitState(
-            state ->
-                isRaised(AlarmKind.HIGH_FSYNC_DURATIONS, state)
-                    && isRaised(AlarmKind.DATABASE_GROWTH, state));
+        etcd.awaitState(state ->
+            isRaised(AlarmKind.HIGH_FSYNC_DURATIONS, state)
+                && isRaised(AlarmKind.DATABASE_GROWTH, state));
 
         awaitSameValue(
             etcd,
@@ -269,17 +264,15 @@ class EtcdFaultsTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(
-            () -> {
-              Matcher value =
-                  Pattern.compile("=> ([\\d.]+) @")
-                      .matcher(
-                          etcd.type(
-                              "promtool query instant http://" + address + " '" + query + "'"));
-              assertThat(value.find()).isTrue();
-              double theirs = Double.parseDouble(value.group(1));
-              assertThat(exceeding(metric, etcd.state()).get(N2))
-                  .isCloseTo(theirs, within(theirs / 20));
-            });
+        .untilAsserted(() -> {
+          Matcher value =
+              Pattern.compile("=> ([\\d.]+) @")
+                  .matcher(
+                      etcd.type("promtool query instant http://" + address + " '" + query + "'"));
+          assertThat(value.find()).isTrue();
+          double theirs = Double.parseDouble(value.group(1));
+          assertThat(exceeding(metric, etcd.state()).get(N2))
+              .isCloseTo(theirs, within(theirs / 20));
+        });
   }
 }

@@ -43,15 +43,14 @@ class EtcdPlanTest {
   private static Facts cluster(int size) {
     List<MemberSettings> settings =
         NodeId.ALL.stream()
-            .map(
-                node ->
-                    new MemberSettings(
-                        node,
-                        "a" + node.number(),
-                        "http://127.0.0.1:2000" + node.number(),
-                        "http://127.0.0.1:2001" + node.number(),
-                        node.value(),
-                        List.of("--log-level=debug", "--quota-backend-bytes=" + QUOTA)))
+            .map(node ->
+                new MemberSettings(
+                    node,
+                    "a" + node.number(),
+                    "http://127.0.0.1:2000" + node.number(),
+                    "http://127.0.0.1:2001" + node.number(),
+                    node.value(),
+                    List.of("--log-level=debug", "--quota-backend-bytes=" + QUOTA)))
             .toList();
     return later(
         Facts.healthyEtcd(size).add(new Fact.MembersSetUp("3.4.23", "/etcd lab", settings)));
@@ -64,11 +63,9 @@ class EtcdPlanTest {
   private static Facts members(Facts facts, int learner, int... voters) {
     List<Member> members =
         IntStream.concat(IntStream.of(voters), IntStream.of(learner).filter(each -> each > 0))
-            .mapToObj(
-                each ->
-                    new Member(
-                        NodeId.of(each),
-                        each == learner ? MemberType.PROMOTABLE : MemberType.VOTER))
+            .mapToObj(each ->
+                new Member(
+                    NodeId.of(each), each == learner ? MemberType.PROMOTABLE : MemberType.VOTER))
             .toList();
     return facts.add(new Fact.ConfigurationChanged(N1, facts.records().size(), 1, members));
   }

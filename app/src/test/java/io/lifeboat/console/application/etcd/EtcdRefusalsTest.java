@@ -135,10 +135,9 @@ class EtcdRefusalsTest {
     long since =
         awaitState(state -> holding(state).anyMatch(line -> line.key().kind() == kind)).nowMicros();
     ConsoleState state =
-        awaitState(
-            now ->
-                now.nowMicros() > since + 4_000_000
-                    && now.service().status() == ServiceStatus.DEGRADED);
+        awaitState(now ->
+            now.nowMicros() > since + 4_000_000
+                && now.service().status() == ServiceStatus.DEGRADED);
 
     assertThat(ENGLISH.format(Headline.of(state).sentence())).contains(headline);
     assertThat(holding(state).map(line -> line.key().kind()))

@@ -32,15 +32,14 @@ class EtcdRequestsTest {
           "3.4.23",
           "/tmp/it's here",
           IntStream.rangeClosed(1, 4)
-              .mapToObj(
-                  i ->
-                      new MemberSettings(
-                          NodeId.of(i),
-                          i < 4 ? "a" + i : null,
-                          "http://127.0.0.1:2000" + i,
-                          "http://127.0.0.1:2001" + i,
-                          "n" + i,
-                          List.of()))
+              .mapToObj(i ->
+                  new MemberSettings(
+                      NodeId.of(i),
+                      i < 4 ? "a" + i : null,
+                      "http://127.0.0.1:2000" + i,
+                      "http://127.0.0.1:2001" + i,
+                      "n" + i,
+                      List.of()))
               .toList());
   private static final ConsoleState STATE =
       Facts.healthy(3)
@@ -95,15 +94,14 @@ class EtcdRequestsTest {
   private static EtcdEnvironment largerClusterWithTls() {
     List<MemberSettings> nodes =
         IntStream.rangeClosed(1, 6)
-            .mapToObj(
-                i ->
-                    new MemberSettings(
-                        NodeId.of(i),
-                        null,
-                        "https://client" + i,
-                        "http://peer" + i,
-                        "n" + i,
-                        List.of()))
+            .mapToObj(i ->
+                new MemberSettings(
+                    NodeId.of(i),
+                    null,
+                    "https://client" + i,
+                    "http://peer" + i,
+                    "n" + i,
+                    List.of()))
             .toList();
     return new EtcdEnvironment(new Fact.MembersSetUp("3.4.23", "/old", nodes), List.of(N2));
   }

@@ -59,26 +59,24 @@ class EtcdRestoreTest {
 
   private long save(String file) throws Exception {
     long saved =
-        whileQuiet(
-            () ->
-                etcd.type(
-                    "export ETCDCTL_ENDPOINTS=$N2_CLIENT; etcdctl put flush 1; etcdctl snapshot"
-                        + " save "
-                        + file));
+        whileQuiet(() ->
+            etcd.type(
+                "export ETCDCTL_ENDPOINTS=$N2_CLIENT; etcdctl put flush 1; etcdctl snapshot"
+                    + " save "
+                    + file));
     etcd.awaitWrites(30);
     return saved;
   }
 
   private long stopAll() throws Exception {
-    return whileQuiet(
-        () -> {
-          for (NodeId node : NODES) {
-            if (etcd.state().members().isMember(node)) {
-              etcd.carryOut(new OperatorCommand.StopNode(node));
-            }
-          }
-          return NODES;
-        });
+    return whileQuiet(() -> {
+      for (NodeId node : NODES) {
+        if (etcd.state().members().isMember(node)) {
+          etcd.carryOut(new OperatorCommand.StopNode(node));
+        }
+      }
+      return NODES;
+    });
   }
 
   private void restore(NodeId node, String snapshot) throws Exception {
@@ -100,15 +98,13 @@ class EtcdRestoreTest {
   private void assertHealthyWithLoss(long lost) throws Exception {
     etcd.awaitWrites(100);
     assertThat(WriteCount.of(etcd.state()).orElseThrow().lost()).isEqualTo(lost);
-    whileQuiet(
-        () -> {
-          assertThat(etcd.cluster.auditWrites().toCompletableFuture().join())
-              .extracting(WriteAudit::lost, WriteAudit::doubled)
-              .containsExactly(lost, 0L);
-          return assertThat(
-                  etcd.cluster.judgeOperations().toCompletableFuture().join().linearizable())
-              .isTrue();
-        });
+    whileQuiet(() -> {
+      assertThat(etcd.cluster.auditWrites().toCompletableFuture().join())
+          .extracting(WriteAudit::lost, WriteAudit::doubled)
+          .containsExactly(lost, 0L);
+      return assertThat(etcd.cluster.judgeOperations().toCompletableFuture().join().linearizable())
+          .isTrue();
+    });
     assertThat(etcd.state().safety().hasViolation()).as("%s", etcd.state().safety()).isFalse();
     assertThat(etcd.state().alarms().active())
         .filteredOn(alarm -> alarm.state() != AlarmState.RETURNED)
@@ -152,20 +148,16 @@ class EtcdRestoreTest {
   void forcedClusterCountsTheWritesThatItsSurvivorMissed() throws Exception {
     NodeId survivor = NODES.getFirst();
     long kept =
-        whileQuiet(
-            () -> {
-              etcd.type("ETCDCTL_ENDPOINTS=$N1_CLIENT etcdctl put flush 1");
-              return etcd.run(new OperatorCommand.StopNode(survivor));
-            });
+        whileQuiet(() -> {
+          etcd.type("ETCDCTL_ENDPOINTS=$N1_CLIENT etcdctl put flush 1");
+          return etcd.run(new OperatorCommand.StopNode(survivor));
+        });
     etcd.awaitWrites(100);
     long all =
-        whileQuiet(
-            () -> {
-              NODES
-                  .subList(1, 3)
-                  .forEach(node -> etcd.carryOut(new OperatorCommand.StopNode(node)));
-              return NODES;
-            });
+        whileQuiet(() -> {
+          NODES.subList(1, 3).forEach(node -> etcd.carryOut(new OperatorCommand.StopNode(node)));
+          return NODES;
+        });
     etcd.carryOut(new OperatorCommand.StartWithFlags(survivor, List.of("--force-new-cluster")));
     assertHealthyWithLoss(all - kept);
   }
@@ -182,13 +174,8 @@ class EtcdRestoreTest {
     }
     etcd.awaitState(
         state -> state.safety().verdict(Property.STATE_MACHINE_SAFETY) == Verdict.BROKEN);
-    etcd.awaitState(
-        state ->
-            state.nodes().stream()
-                    .map(ObservedNode::digest)
-                    .filter(Objects::nonNull)
-                    .distinct()
-                    .count()
-                == 3);
+    etcd.awaitState(state ->
+        state.nodes().stream().map(ObservedNode::digest).filter(Objects::nonNull).distinct().count()
+            == 3);
   }
 }

@@ -116,9 +116,8 @@ class FollowedPlanTest {
         Executors.newFixedThreadPool(Integer.getInteger("plan.atOnce", 3))) {
       List<CompletableFuture<Optional<String>>> runs =
           seeds
-              .mapToObj(
-                  seed ->
-                      CompletableFuture.supplyAsync(() -> follow(seed, engines.apply(seed)), pool))
+              .mapToObj(seed ->
+                  CompletableFuture.supplyAsync(() -> follow(seed, engines.apply(seed)), pool))
               .toList();
       assertThat(runs.stream().flatMap(run -> run.join().stream()).toList()).isEmpty();
     }

@@ -193,11 +193,10 @@ final class PlanFollower {
     }
     find(PlanMsg.MAY_FAIL, benefit)
         .map(text -> (Integer) text.arguments().getFirst())
-        .ifPresent(
-            spare -> {
-              List<NodeId> nodes = List.copyOf(state().members().voters());
-              cluster.requireReplicas(spare + " may fail", nodes, nodes.size() / 2 + 1 + spare);
-            });
+        .ifPresent(spare -> {
+          List<NodeId> nodes = List.copyOf(state().members().voters());
+          cluster.requireReplicas(spare + " may fail", nodes, nodes.size() / 2 + 1 + spare);
+        });
   }
 
   /** Whether a full store or a setting that was forced before the quorum was lost does. */
@@ -211,10 +210,9 @@ final class PlanFollower {
   /** Whether an automatic repair began between the advice and its command. */
   private boolean isOvertaken(long sinceMicros) {
     return state().detection().repairs().values().stream()
-        .anyMatch(
-            repair ->
-                repair.startedMicros() >= sinceMicros - 100_000
-                    && String.valueOf(repair.cause()).contains("repair-"));
+        .anyMatch(repair ->
+            repair.startedMicros() >= sinceMicros - 100_000
+                && String.valueOf(repair.cause()).contains("repair-"));
   }
 
   private static List<NodeId> nodesIn(Object argument) {

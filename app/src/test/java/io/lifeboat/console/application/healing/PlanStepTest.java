@@ -78,15 +78,14 @@ class PlanStepTest {
   private static Facts etcd() {
     List<MemberSettings> members =
         NodeId.ALL.stream()
-            .map(
-                node ->
-                    new MemberSettings(
-                        node,
-                        "a" + node.number(),
-                        "http://127.0.0.1:2000" + node.number(),
-                        "http://127.0.0.1:2001" + node.number(),
-                        node.value(),
-                        List.of()))
+            .map(node ->
+                new MemberSettings(
+                    node,
+                    "a" + node.number(),
+                    "http://127.0.0.1:2000" + node.number(),
+                    "http://127.0.0.1:2001" + node.number(),
+                    node.value(),
+                    List.of()))
             .toList();
     return Facts.healthyEtcd(3).add(new Fact.MembersSetUp("3.4.23", "/etcd", members));
   }

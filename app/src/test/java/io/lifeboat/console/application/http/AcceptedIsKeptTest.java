@@ -120,14 +120,13 @@ class AcceptedIsKeptTest {
   }
 
   private void assertKept(Console console, String after) {
-    expected.forEach(
-        (key, value) -> {
-          for (Entrance entrance : List.of(Entrance.HTTP, Entrance.TERMINAL, Entrance.COMMAND)) {
-            assertThat(Objects.equals(entrance.get(console, key), value))
-                .as("%s reads key %s after %s, seed %d", entrance, key.charAt(0), after, SEED)
-                .isTrue();
-          }
-        });
+    expected.forEach((key, value) -> {
+      for (Entrance entrance : List.of(Entrance.HTTP, Entrance.TERMINAL, Entrance.COMMAND)) {
+        assertThat(Objects.equals(entrance.get(console, key), value))
+            .as("%s reads key %s after %s, seed %d", entrance, key.charAt(0), after, SEED)
+            .isTrue();
+      }
+    });
   }
 
   private static void give(Console console, Command command) {

@@ -14,14 +14,13 @@ import org.junit.jupiter.api.Test;
 class LineDiffTest {
   private static String drawn(String before, String after) {
     return LineDiff.of(before, after).stream()
-        .map(
-            line ->
-                switch (line.change()) {
-                      case SAME -> " ";
-                      case REMOVED -> "-";
-                      case ADDED -> "+";
-                    }
-                    + line.text())
+        .map(line ->
+            switch (line.change()) {
+                  case SAME -> " ";
+                  case REMOVED -> "-";
+                  case ADDED -> "+";
+                }
+                + line.text())
         .collect(Collectors.joining("\n"));
   }
 

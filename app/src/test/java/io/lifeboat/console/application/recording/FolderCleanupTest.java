@@ -69,11 +69,8 @@ class FolderCleanupTest {
     Instant written = Files.getLastModifiedTime(newest).toInstant();
     Path probe = afterKill.resolve("probe");
     await("the clock of the file system moves")
-        .until(
-            () ->
-                Files.getLastModifiedTime(Files.writeString(probe, "x"))
-                    .toInstant()
-                    .isAfter(written));
+        .until(() ->
+            Files.getLastModifiedTime(Files.writeString(probe, "x")).toInstant().isAfter(written));
     cleanUp(folder, Files.size(oldest) + Files.size(newest) - 1);
 
     assertThat(new Arrivals(folder).oldestFirst(List.of(newest, oldest)))

@@ -173,11 +173,8 @@ class RecordingsTest {
     Path probe = folder.resolve("probe");
     Instant arrived = Files.getLastModifiedTime(Files.writeString(probe, "x")).toInstant();
     Awaitility.await("the clock of the file system moves")
-        .until(
-            () ->
-                Files.getLastModifiedTime(Files.writeString(probe, "x"))
-                    .toInstant()
-                    .isAfter(arrived));
+        .until(() ->
+            Files.getLastModifiedTime(Files.writeString(probe, "x")).toInstant().isAfter(arrived));
     Path copy =
         Files.write(folder.resolve("2020-01-01_00-00-00_1.lifeboat"), Files.readAllBytes(own));
     Files.setLastModifiedTime(copy, FileTime.from(Instant.parse("2020-01-01T00:00:00Z")));

@@ -54,21 +54,19 @@ public final class ChecksumCheck {
     }
     long index = state.nodes().getFirst().digestIndex();
     Map<NodeId, String> digests = reported.getOrDefault(index, Map.of());
-    digits.forEach(
-        (node, own) -> {
-          require(digests.getOrDefault(node, "").startsWith(own), "digits of another index", state);
-          digits.forEach(
-              (other, theirs) -> {
-                require(
-                    own.equals(theirs) == Objects.equals(digests.get(node), digests.get(other)),
-                    "digits contradict the digests",
-                    state);
-                require(
-                    !own.equals(theirs) || !holdDifferentValues(fact, index, node, other),
-                    "equal digits for different values",
-                    state);
-              });
-        });
+    digits.forEach((node, own) -> {
+      require(digests.getOrDefault(node, "").startsWith(own), "digits of another index", state);
+      digits.forEach((other, theirs) -> {
+        require(
+            own.equals(theirs) == Objects.equals(digests.get(node), digests.get(other)),
+            "digits contradict the digests",
+            state);
+        require(
+            !own.equals(theirs) || !holdDifferentValues(fact, index, node, other),
+            "equal digits for different values",
+            state);
+      });
+    });
   }
 
   private static boolean holdDifferentValues(Fact fact, long index, NodeId one, NodeId other) {

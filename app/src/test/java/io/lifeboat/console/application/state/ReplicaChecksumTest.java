@@ -26,9 +26,8 @@ class ReplicaChecksumTest {
     ConsoleState state = facts.state();
     assertThat(ChecksumCheck.untrueIn(facts.records(), ReplicaChecksum::of)).isEmpty();
     return state.nodes().stream()
-        .map(
-            node ->
-                Messages.strict(Language.ENGLISH).format(ReplicaChecksum.of(state, node).brief()))
+        .map(node ->
+            Messages.strict(Language.ENGLISH).format(ReplicaChecksum.of(state, node).brief()))
         .toList();
   }
 

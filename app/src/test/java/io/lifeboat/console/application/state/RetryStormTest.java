@@ -47,10 +47,8 @@ class RetryStormTest {
   static Stream<Arguments> runs() {
     return LongStream.rangeClosed(1, Long.getLong("storm.runs", 1))
         .boxed()
-        .flatMap(
-            seed ->
-                Stream.of(
-                    Arguments.of(EngineKind.ATOMIX, seed), Arguments.of(EngineKind.PAXOS, seed)));
+        .flatMap(seed ->
+            Stream.of(Arguments.of(EngineKind.ATOMIX, seed), Arguments.of(EngineKind.PAXOS, seed)));
   }
 
   @ParameterizedTest
@@ -153,10 +151,9 @@ class RetryStormTest {
     /** The requests of four seconds, once they have ended. */
     Requests requestsFrom(long from) {
       long to = from + 4 * SECOND;
-      await(
-          state ->
-              state.nowMicros() > to + SECOND
-                  && state.client().account().between(from, to).counts().open() == 0);
+      await(state ->
+          state.nowMicros() > to + SECOND
+              && state.client().account().between(from, to).counts().open() == 0);
       return store.latest().client().account().between(from, to);
     }
 

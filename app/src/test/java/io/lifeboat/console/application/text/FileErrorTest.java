@@ -190,11 +190,10 @@ class FileErrorTest {
         .allSatisfy(each -> assertThat(in(ENGLISH, each)).isEqualTo(each.toString()));
     assertThat(
             problems.stream()
-                .filter(
-                    each ->
-                        ENGLISH_WORD
-                            .matcher(OF_A_FILE.matcher(in(CHINESE, each)).replaceAll(""))
-                            .find())
+                .filter(each ->
+                    ENGLISH_WORD
+                        .matcher(OF_A_FILE.matcher(in(CHINESE, each)).replaceAll(""))
+                        .find())
                 .map(each -> each + " → " + in(CHINESE, each))
                 .distinct())
         .isEmpty();

@@ -28,10 +28,9 @@ class HtmlPageTest {
     try (Stream<Path> templates = Files.list(folder)) {
       assertThat(templates)
           .isNotEmpty()
-          .allSatisfy(
-              template ->
-                  assertThat(Files.readString(template))
-                      .doesNotContain("{{{", "{{&", "{{=", "<script"));
+          .allSatisfy(template ->
+              assertThat(Files.readString(template))
+                  .doesNotContain("{{{", "{{&", "{{=", "<script"));
     }
   }
 }

@@ -37,10 +37,8 @@ class KeyNamesTest {
     assertThat(messages)
         .filteredOn(line -> line.contains("Ctrl+C"))
         .isNotEmpty()
-        .allMatch(
-            line ->
-                line.matches(
-                    "(.*footer|summary-serve|serve-about|running|exit-stopped|skippable)=.*"));
+        .allMatch(line ->
+            line.matches("(.*footer|summary-serve|serve-about|running|exit-stopped|skippable)=.*"));
   }
 
   /** Drills and demonstrations are shown as written, because they may mean a terminal's keys. */

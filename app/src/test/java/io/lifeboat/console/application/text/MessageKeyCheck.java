@@ -39,22 +39,21 @@ final class MessageKeyCheck {
         problems.add("unused: " + bundle + " " + constant);
       }
     }
-    texts.forEach(
-        (language, properties) -> {
-          String file = file(bundle, language);
-          for (String key : keys) {
-            if (properties.getProperty(key) == null) {
-              problems.add("missing in " + file + ": " + key + "=" + base.getProperty(key, "…"));
-            }
-          }
-          for (String key : new TreeSet<>(properties.stringPropertyNames())) {
-            String text = properties.getProperty(key);
-            if (!keys.contains(key)) {
-              problems.add("without an English text in " + file + ": " + key);
-            }
-            problems.addAll(broken(file, key, text, base.getProperty(key, text)));
-          }
-        });
+    texts.forEach((language, properties) -> {
+      String file = file(bundle, language);
+      for (String key : keys) {
+        if (properties.getProperty(key) == null) {
+          problems.add("missing in " + file + ": " + key + "=" + base.getProperty(key, "…"));
+        }
+      }
+      for (String key : new TreeSet<>(properties.stringPropertyNames())) {
+        String text = properties.getProperty(key);
+        if (!keys.contains(key)) {
+          problems.add("without an English text in " + file + ": " + key);
+        }
+        problems.addAll(broken(file, key, text, base.getProperty(key, text)));
+      }
+    });
     return problems;
   }
 

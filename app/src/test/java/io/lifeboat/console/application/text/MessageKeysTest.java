@@ -66,12 +66,10 @@ class MessageKeysTest {
     ofConstants = keysOfConstants();
     helpTexts =
         classes.stream()
-            .flatMap(
-                type ->
-                    Stream.<JavaAnnotation<?>>concat(
-                        type.getAnnotations().stream(),
-                        type.getFields().stream()
-                            .flatMap(field -> field.getAnnotations().stream())))
+            .flatMap(type ->
+                Stream.<JavaAnnotation<?>>concat(
+                    type.getAnnotations().stream(),
+                    type.getFields().stream().flatMap(field -> field.getAnnotations().stream())))
             .map(annotation -> Arrays.deepToString(annotation.getProperties().values().toArray()))
             .flatMap(values -> HELP_TEXT.matcher(values).results())
             .map(found -> found.group(1))

@@ -170,9 +170,8 @@ class DrillCommandTest extends ConsoleCommandTest {
         .containsSubsequence("Checklist", "The cluster can lose one node (met)", "Task")
         .contains("Clients without service: 0.0 s");
     assertThat(out.toString().lines())
-        .anyMatch(
-            line ->
-                line.matches(" +Task “diagnose” +\\+20 +of 20 +done in 2\\.0 s \\(limit 60 s\\)"))
+        .anyMatch(line ->
+            line.matches(" +Task “diagnose” +\\+20 +of 20 +done in 2\\.0 s \\(limit 60 s\\)"))
         .anyMatch(line -> line.matches(" +Score +70 +of 70 +100 %"));
   }
 

@@ -86,13 +86,9 @@ class MixedCasesPlayedTest {
         .forEach(Programs::assumeInstalled);
     ShellPlay.playAll(
         seeds("etcd", "3,5").stream()
-            .map(
-                seed ->
-                    new ShellPlay(
-                        "seed " + seed,
-                        "on-call --mixed --engine etcd --seed " + seed,
-                        script,
-                        check))
+            .map(seed ->
+                new ShellPlay(
+                    "seed " + seed, "on-call --mixed --engine etcd --seed " + seed, script, check))
             .toList(),
         folder);
   }

@@ -78,14 +78,12 @@ record ShellPlay(
             .until(() -> result.isDone() || Files.exists(home.resolve(SHELL_OPENED)));
       }
     }
-    SoftAssertions.assertSoftly(
-        softly ->
-            results.forEach(
-                (play, result) ->
-                    softly
-                        .assertThatCode(() -> play.check.accept(result.get()))
-                        .as(play.name)
-                        .doesNotThrowAnyException()));
+    SoftAssertions.assertSoftly(softly ->
+        results.forEach((play, result) ->
+            softly
+                .assertThatCode(() -> play.check.accept(result.get()))
+                .as(play.name)
+                .doesNotThrowAnyException()));
   }
 
   private EtcdTerminal.Result run(Path home) throws Exception {

@@ -71,13 +71,12 @@ class InstallationCommandsTest {
         .contains("path=~", "JAVA_TOOL_OPTIONS", "x11");
     assertThat(found.get(DoctorItem.CONFIG))
         .asInstanceOf(InstanceOfAssertFactories.type(MachineReport.PathSpace.class))
-        .satisfies(
-            place -> {
-              assertThat(place.path()).isEqualTo(Path.of("~", "config").toString());
-              assertThat(place.exists()).isFalse();
-              assertThat(place.writable()).isTrue();
-              assertThat(place.free().bytes()).isPositive();
-            });
+        .satisfies(place -> {
+          assertThat(place.path()).isEqualTo(Path.of("~", "config").toString());
+          assertThat(place.exists()).isFalse();
+          assertThat(place.writable()).isTrue();
+          assertThat(place.free().bytes()).isPositive();
+        });
   }
 
   @Test

@@ -68,12 +68,11 @@ class BackupCommandsTest {
 
   private static void start(EmbeddedCluster cluster) throws Exception {
     CompletableFuture<Void> ready = new CompletableFuture<>();
-    cluster.subscribe(
-        record -> {
-          if (record.fact() instanceof Fact.LeaderReady) {
-            ready.complete(null);
-          }
-        });
+    cluster.subscribe(record -> {
+      if (record.fact() instanceof Fact.LeaderReady) {
+        ready.complete(null);
+      }
+    });
     cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
     ready.get(60, TimeUnit.SECONDS);
   }

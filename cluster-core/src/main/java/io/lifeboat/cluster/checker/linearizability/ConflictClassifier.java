@@ -62,11 +62,10 @@ record ConflictClassifier(List<ClientOperation> operations, ClientOperation culp
 
   private boolean isWritten(@Nullable String value) {
     return operations.stream()
-        .anyMatch(
-            one ->
-                one.action() == ClientAction.APPEND
-                    || (ObservedWrites.isWrite(one)
-                        && Objects.equals(KeyHistory.writtenValue(one), value)));
+        .anyMatch(one ->
+            one.action() == ClientAction.APPEND
+                || (ObservedWrites.isWrite(one)
+                    && Objects.equals(KeyHistory.writtenValue(one), value)));
   }
 
   /**

@@ -85,10 +85,9 @@ final class ConflictFinder {
     return read.action() == ClientAction.READ
         && history.stream()
             .filter(ObservedWrites::isWrite)
-            .noneMatch(
-                write ->
-                    write.action() == ClientAction.APPEND
-                        || Objects.equals(KeyHistory.writtenValue(write), read.result()));
+            .noneMatch(write ->
+                write.action() == ClientAction.APPEND
+                    || Objects.equals(KeyHistory.writtenValue(write), read.result()));
   }
 
   private List<ClientOperation> shrink(List<ClientOperation> history) {

@@ -246,14 +246,12 @@ public final class DegradationController implements AutoCloseable {
   private void loadPolicy(PolicySource source, @Nullable String by, long sinceMillis) {
     loading = source.sha256();
     host.load(source)
-        .whenComplete(
-            (policy, error) -> {
-              boolean open =
-                  context.run(() -> onPolicyLoaded(source, policy, error, by, sinceMillis));
-              if (!open && error == null) {
-                policy.close();
-              }
-            });
+        .whenComplete((policy, error) -> {
+          boolean open = context.run(() -> onPolicyLoaded(source, policy, error, by, sinceMillis));
+          if (!open && error == null) {
+            policy.close();
+          }
+        });
   }
 
   private void onPolicyLoaded(
@@ -368,22 +366,20 @@ public final class DegradationController implements AutoCloseable {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     settings
         .write(setting, value)
-        .whenComplete(
-            (result, error) -> {
-              boolean open =
-                  context.run(
-                      () -> {
-                        try {
-                          reporter.setCause(id);
-                          tick();
-                        } finally {
-                          outcome.complete(toOutcome(result));
-                        }
-                      });
-              if (!open) {
-                outcome.complete(toOutcome(result));
-              }
-            });
+        .whenComplete((result, error) -> {
+          boolean open =
+              context.run(() -> {
+                try {
+                  reporter.setCause(id);
+                  tick();
+                } finally {
+                  outcome.complete(toOutcome(result));
+                }
+              });
+          if (!open) {
+            outcome.complete(toOutcome(result));
+          }
+        });
     return outcome;
   }
 
@@ -405,20 +401,18 @@ public final class DegradationController implements AutoCloseable {
     }
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     host.load(command.policy())
-        .whenComplete(
-            (policy, error) -> {
-              if (error != null) {
-                PolicyFault fault = faultOf(command.policy(), error);
-                outcome.complete(
-                    new Outcome.Fail(
-                        FailReason.BAD_ARGUMENT,
-                        Phrase.verbatim(fault.place() + ": " + fault.message())));
-              } else if (!context.run(() -> replicate(id, command, policy, outcome))) {
-                policy.close();
-                outcome.complete(
-                    new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.of()));
-              }
-            });
+        .whenComplete((policy, error) -> {
+          if (error != null) {
+            PolicyFault fault = faultOf(command.policy(), error);
+            outcome.complete(
+                new Outcome.Fail(
+                    FailReason.BAD_ARGUMENT,
+                    Phrase.verbatim(fault.place() + ": " + fault.message())));
+          } else if (!context.run(() -> replicate(id, command, policy, outcome))) {
+            policy.close();
+            outcome.complete(new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.of()));
+          }
+        });
     return outcome;
   }
 
@@ -432,29 +426,27 @@ public final class DegradationController implements AutoCloseable {
     loading = command.policy().sha256();
     settings
         .write(settings.policy, active)
-        .whenComplete(
-            (result, error) -> {
-              boolean open =
-                  context.run(
-                      () -> {
-                        try {
-                          if (result instanceof OperationResult.Ok) {
-                            installPolicy(policy, command.by(), active.sinceMillis(), id);
-                            tick();
-                          } else {
-                            // Loads the replicated policy again if it was skipped.
-                            loading = null;
-                            policy.close();
-                          }
-                        } finally {
-                          outcome.complete(toOutcome(result));
-                        }
-                      });
-              if (!open) {
-                policy.close();
-                outcome.complete(toOutcome(result));
-              }
-            });
+        .whenComplete((result, error) -> {
+          boolean open =
+              context.run(() -> {
+                try {
+                  if (result instanceof OperationResult.Ok) {
+                    installPolicy(policy, command.by(), active.sinceMillis(), id);
+                    tick();
+                  } else {
+                    // Loads the replicated policy again if it was skipped.
+                    loading = null;
+                    policy.close();
+                  }
+                } finally {
+                  outcome.complete(toOutcome(result));
+                }
+              });
+          if (!open) {
+            policy.close();
+            outcome.complete(toOutcome(result));
+          }
+        });
   }
 
   @Override

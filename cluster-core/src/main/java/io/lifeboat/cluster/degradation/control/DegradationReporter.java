@@ -96,13 +96,12 @@ final class DegradationReporter {
       context.publish(
           new Fact.TreatmentsChanged(
               next.decisions().entrySet().stream()
-                  .map(
-                      each ->
-                          new ClassTreatment(
-                              each.getKey().kind(),
-                              each.getKey().priority(),
-                              each.getValue().treatment(),
-                              each.getValue().cause()))
+                  .map(each ->
+                      new ClassTreatment(
+                          each.getKey().kind(),
+                          each.getKey().priority(),
+                          each.getValue().treatment(),
+                          each.getValue().cause()))
                   .toList(),
               health,
               basis),

@@ -176,15 +176,14 @@ public final class ReplicatedSettings {
     long known = entry.revision();
     return sessions
         .submit(new Operation.Put(entry.key, text), WRITE_LIMIT_MS)
-        .thenApply(
-            result -> {
-              // The answer has the leader's copy of the value, which may be wrong.
-              if (result instanceof OperationResult.Ok ok && ok.entry() != null) {
-                entry.onAcknowledged(
-                    new Versioned(text, ok.entry().version(), ok.entry().revision()), known);
-              }
-              return result;
-            });
+        .thenApply(result -> {
+          // The answer has the leader's copy of the value, which may be wrong.
+          if (result instanceof OperationResult.Ok ok && ok.entry() != null) {
+            entry.onAcknowledged(
+                new Versioned(text, ok.entry().version(), ok.entry().revision()), known);
+          }
+          return result;
+        });
   }
 
   /** Reads the settings from the replicas. */

@@ -71,12 +71,11 @@ final class Breaker {
                 .build());
     breaker
         .getEventPublisher()
-        .onStateTransition(
-            event -> {
-              changes.incrementAndGet();
-              openedMillis = clock.millis();
-              whenChanged.accept(view());
-            });
+        .onStateTransition(event -> {
+          changes.incrementAndGet();
+          openedMillis = clock.millis();
+          whenChanged.accept(view());
+        });
   }
 
   /**

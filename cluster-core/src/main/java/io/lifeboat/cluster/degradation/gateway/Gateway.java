@@ -387,13 +387,12 @@ public final class Gateway {
     }
     return direct
         .submit(operation, timeoutMs)
-        .thenCompose(
-            result ->
-                prioritizes
-                        && result instanceof OperationResult.Fail fail
-                        && fail.reason() == Reason.OVERLOADED
-                    ? serve(request, operation)
-                    : CompletableFuture.completedFuture(result));
+        .thenCompose(result ->
+            prioritizes
+                    && result instanceof OperationResult.Fail fail
+                    && fail.reason() == Reason.OVERLOADED
+                ? serve(request, operation)
+                : CompletableFuture.completedFuture(result));
   }
 
   /** Serves a request in full if there is spare capacity, and otherwise as the policy decided. */
@@ -407,11 +406,10 @@ public final class Gateway {
     }
     return dispatcher
         .submitIfSpareCapacity(request, operation)
-        .thenCompose(
-            result ->
-                result instanceof OperationResult.Fail fail && isRefusal(fail)
-                    ? degrade(operation, decision)
-                    : CompletableFuture.completedFuture(result));
+        .thenCompose(result ->
+            result instanceof OperationResult.Fail fail && isRefusal(fail)
+                ? degrade(operation, decision)
+                : CompletableFuture.completedFuture(result));
   }
 
   private CompletableFuture<OperationResult> degrade(Operation operation, Decision decision) {

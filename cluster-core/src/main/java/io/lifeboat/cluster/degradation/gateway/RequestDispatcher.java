@@ -238,21 +238,19 @@ final class RequestDispatcher {
     }
     queued.forEach(this::readFromReplicas);
     long now = nanoTime.getAsLong();
-    openReads.forEach(
-        (job, sentNanos) -> {
-          if (now - sentNanos >= LEADER_ONLY_NANOS
-              && isStaleRead(job)
-              && openReads.remove(job, sentNanos)) {
-            staleReads
-                .read(job.operation)
-                .whenComplete(
-                    (result, error) -> {
-                      if (result instanceof OperationResult.Stale) {
-                        job.result.complete(result);
-                      }
-                    });
-          }
-        });
+    openReads.forEach((job, sentNanos) -> {
+      if (now - sentNanos >= LEADER_ONLY_NANOS
+          && isStaleRead(job)
+          && openReads.remove(job, sentNanos)) {
+        staleReads
+            .read(job.operation)
+            .whenComplete((result, error) -> {
+              if (result instanceof OperationResult.Stale) {
+                job.result.complete(result);
+              }
+            });
+      }
+    });
   }
 
   private void enqueue(Job job) {
@@ -301,13 +299,12 @@ final class RequestDispatcher {
 
   private void send(Job job, int pass) {
     askLeader(job)
-        .whenComplete(
-            (result, error) -> {
-              bulkhead.onComplete();
-              breaker.recordResult(pass, result);
-              completeOrRetry(job, result);
-              dispatch();
-            });
+        .whenComplete((result, error) -> {
+          bulkhead.onComplete();
+          breaker.recordResult(pass, result);
+          completeOrRetry(job, result);
+          dispatch();
+        });
   }
 
   private boolean tryScheduleRetry(Job job, OperationResult result) {

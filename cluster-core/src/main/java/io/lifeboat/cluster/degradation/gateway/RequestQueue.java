@@ -102,14 +102,13 @@ public final class RequestQueue<T> {
     List<T> out = new ArrayList<>();
     for (RequestPriority each : BY_IMPORTANCE) {
       queueFor(each)
-          .removeIf(
-              one -> {
-                boolean is = which.test(one);
-                if (is) {
-                  out.add(one.request);
-                }
-                return is;
-              });
+          .removeIf(one -> {
+            boolean is = which.test(one);
+            if (is) {
+              out.add(one.request);
+            }
+            return is;
+          });
     }
     size -= out.size();
     return out;

@@ -36,9 +36,8 @@ public record PolicyTable(Map<RequestClass, Treatment> treatments) {
 
   public PolicyTable withBatchShed() {
     Map<RequestClass, Treatment> next = new LinkedHashMap<>(treatments);
-    next.replaceAll(
-        (request, treatment) ->
-            request.priority() == RequestPriority.BATCH ? Treatment.SHED : treatment);
+    next.replaceAll((request, treatment) ->
+        request.priority() == RequestPriority.BATCH ? Treatment.SHED : treatment);
     return new PolicyTable(next);
   }
 

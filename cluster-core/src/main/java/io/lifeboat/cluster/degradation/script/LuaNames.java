@@ -70,12 +70,11 @@ final class LuaNames extends NameResolver {
   private void bindParameters() {
     Map<Exp.FuncCall, Meaning> callees = new HashMap<>();
     calls.forEach(call -> callees.put(call, meaning(call.lhs)));
-    callees.forEach(
-        (call, callee) -> {
-          if (callee instanceof Function(FuncBody body)) {
-            assign(list(body.parlist.names), list(call.args.exps));
-          }
-        });
+    callees.forEach((call, callee) -> {
+      if (callee instanceof Function(FuncBody body)) {
+        assign(list(body.parlist.names), list(call.args.exps));
+      }
+    });
     meanings.clear();
     FuncBody decide = decide();
     List<Name> parameters = decide == null ? List.of() : list(decide.parlist.names);

@@ -274,14 +274,13 @@ final class PythonHost implements AutoCloseable {
       Thread.ofPlatform()
           .daemon()
           .name("policy-close")
-          .start(
-              () -> {
-                try {
-                  left.close(true);
-                } catch (PolyglotException | IllegalStateException e) {
-                  log.debug("Python was closed while it ran", e);
-                }
-              });
+          .start(() -> {
+            try {
+              left.close(true);
+            } catch (PolyglotException | IllegalStateException e) {
+              log.debug("Python was closed while it ran", e);
+            }
+          });
     }
   }
 

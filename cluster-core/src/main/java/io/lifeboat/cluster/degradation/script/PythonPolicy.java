@@ -45,15 +45,14 @@ final class PythonPolicy implements Policy {
   public Treatment decide(RequestClass request, Health health) throws PolicyFaultException {
     String word = evaluate(request, health);
     return VerdictParser.parse(word, request)
-        .orElseThrow(
-            () ->
-                new PolicyFaultException(
-                    PolicyFault.of(
-                        source,
-                        line(source),
-                        PolicyFault.Kind.BAD_VERDICT,
-                        VerdictParser.invalidVerdictMessage(
-                            "decide returned " + VerdictParser.quote(word)))));
+        .orElseThrow(() ->
+            new PolicyFaultException(
+                PolicyFault.of(
+                    source,
+                    line(source),
+                    PolicyFault.Kind.BAD_VERDICT,
+                    VerdictParser.invalidVerdictMessage(
+                        "decide returned " + VerdictParser.quote(word)))));
   }
 
   /**

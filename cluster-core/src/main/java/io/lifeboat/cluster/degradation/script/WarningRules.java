@@ -90,9 +90,8 @@ final class WarningRules {
     }
     return nearestValue()
         .map(nearest -> warning(Kind.MISSPELT_VALUE, field().path(), literal(), quote(nearest)))
-        .orElseGet(
-            () ->
-                warning(Kind.UNKNOWN_VALUE, field().path(), literal(), quoteAll(field().texts())));
+        .orElseGet(() ->
+            warning(Kind.UNKNOWN_VALUE, field().path(), literal(), quoteAll(field().texts())));
   }
 
   private Optional<String> nearestValue() {

@@ -107,19 +107,18 @@ public final class BackgroundScanner implements AutoCloseable {
       return refused;
     }
     return scan(handle, ScanOccasion.ON_DEMAND, id)
-        .handle(
-            (scan, error) -> {
-              if (error == null) {
-                return new Outcome.Ok(
-                    switch (scan.verdict()) {
-                      case SOUND -> Explanation.SOUND.of(scan.records());
-                      case TORN_TAIL -> Explanation.SOUND_BUT_TAIL.of();
-                      case NO_JOURNAL -> Explanation.NO_JOURNAL.of();
-                      case DAMAGED -> ScanFindings.refusalReason(scan);
-                    });
-              }
-              return toFailureOutcome(handle.node(), error);
-            });
+        .handle((scan, error) -> {
+          if (error == null) {
+            return new Outcome.Ok(
+                switch (scan.verdict()) {
+                  case SOUND -> Explanation.SOUND.of(scan.records());
+                  case TORN_TAIL -> Explanation.SOUND_BUT_TAIL.of();
+                  case NO_JOURNAL -> Explanation.NO_JOURNAL.of();
+                  case DAMAGED -> ScanFindings.refusalReason(scan);
+                });
+          }
+          return toFailureOutcome(handle.node(), error);
+        });
   }
 
   private static Outcome toFailureOutcome(NodeId node, Throwable error) {
@@ -154,17 +153,16 @@ public final class BackgroundScanner implements AutoCloseable {
     NodeProcess process = handle.process();
     CompletableFuture<ScanResult> result = new CompletableFuture<>();
     try {
-      thread.execute(
-          () -> {
-            ScanResult found;
-            try {
-              found = scanFiles(handle, process, occasion);
-            } catch (IOException | RuntimeException e) {
-              context.run(() -> result.completeExceptionally(e));
-              return;
-            }
-            context.run(() -> onScanCompleted(handle, generation, occasion, found, cause, result));
-          });
+      thread.execute(() -> {
+        ScanResult found;
+        try {
+          found = scanFiles(handle, process, occasion);
+        } catch (IOException | RuntimeException e) {
+          context.run(() -> result.completeExceptionally(e));
+          return;
+        }
+        context.run(() -> onScanCompleted(handle, generation, occasion, found, cause, result));
+      });
     } catch (RejectedExecutionException e) {
       result.completeExceptionally(e);
     }
@@ -193,14 +191,13 @@ public final class BackgroundScanner implements AutoCloseable {
   public <T> CompletableFuture<T> runOnScanThread(FileTask<T> task) {
     CompletableFuture<T> result = new CompletableFuture<>();
     try {
-      thread.execute(
-          () -> {
-            try {
-              result.complete(task.run());
-            } catch (IOException | RuntimeException e) {
-              result.completeExceptionally(e);
-            }
-          });
+      thread.execute(() -> {
+        try {
+          result.complete(task.run());
+        } catch (IOException | RuntimeException e) {
+          result.completeExceptionally(e);
+        }
+      });
     } catch (RejectedExecutionException e) {
       result.completeExceptionally(e);
     }
@@ -317,15 +314,14 @@ public final class BackgroundScanner implements AutoCloseable {
     busy = true;
     scannedMicros.put(handle.node(), now);
     scan(handle, ScanOccasion.BACKGROUND, null)
-        .whenComplete(
-            (found, error) -> {
-              busy = false;
-              long pause = found == null ? 0 : found.bytes() * PAUSE_MICROS_PER_BYTE;
-              dueMicros = context.facts.nowMicros() + Math.max(EVERY_MICROS, pause);
-              if (error != null) {
-                LOG.debug("The background scan of {} came to nothing", handle.node(), error);
-              }
-            });
+        .whenComplete((found, error) -> {
+          busy = false;
+          long pause = found == null ? 0 : found.bytes() * PAUSE_MICROS_PER_BYTE;
+          dueMicros = context.facts.nowMicros() + Math.max(EVERY_MICROS, pause);
+          if (error != null) {
+            LOG.debug("The background scan of {} came to nothing", handle.node(), error);
+          }
+        });
   }
 
   // Records

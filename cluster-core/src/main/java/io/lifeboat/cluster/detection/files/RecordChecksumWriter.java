@@ -74,12 +74,11 @@ public final class RecordChecksumWriter implements AutoCloseable {
   /** Removes the entries of stopped processes. */
   private void removeStoppedNodes() {
     kept.entrySet()
-        .removeIf(
-            one ->
-                context
-                    .find(one.getKey())
-                    .filter(handle -> one.getValue().process().equals(handle.process()))
-                    .isEmpty());
+        .removeIf(one ->
+            context
+                .find(one.getKey())
+                .filter(handle -> one.getValue().process().equals(handle.process()))
+                .isEmpty());
   }
 
   private void writeChecksums(NodeId node, RecordSource process) {

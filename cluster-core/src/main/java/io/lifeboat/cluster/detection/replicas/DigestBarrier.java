@@ -72,22 +72,20 @@ public final class DigestBarrier {
             answer -> {
               Map<NodeId, StateAtMark> states = successful(copies);
               return readTrees(states, probes)
-                  .thenApply(
-                      trees ->
-                          new MarkResult(
-                              answer,
-                              trees,
-                              List.copyOf(Sets.difference(probes.keySet(), trees.keySet())),
-                              states,
-                              forget));
+                  .thenApply(trees ->
+                      new MarkResult(
+                          answer,
+                          trees,
+                          List.copyOf(Sets.difference(probes.keySet(), trees.keySet())),
+                          states,
+                          forget));
             },
             digestExecutor)
-        .whenComplete(
-            (_, error) -> {
-              if (error != null) {
-                forget.run();
-              }
-            });
+        .whenComplete((_, error) -> {
+          if (error != null) {
+            forget.run();
+          }
+        });
   }
 
   /** A correction shows with the next entry, which an idle cluster would never apply. */
@@ -97,10 +95,8 @@ public final class DigestBarrier {
       var _ =
           probe
               .whenReceived()
-              .thenCompose(
-                  received ->
-                      sessions.submit(
-                          new Operation.Mark(lastId.incrementAndGet()), ANSWER_LIMIT_MS));
+              .thenCompose(received ->
+                  sessions.submit(new Operation.Mark(lastId.incrementAndGet()), ANSWER_LIMIT_MS));
     }
   }
 
@@ -148,12 +144,11 @@ public final class DigestBarrier {
 
   private static <T> Map<NodeId, T> successful(Map<NodeId, CompletableFuture<T>> answers) {
     Map<NodeId, T> results = new TreeMap<>();
-    answers.forEach(
-        (node, answer) -> {
-          if (answer.state() == Future.State.SUCCESS) {
-            results.put(node, answer.resultNow());
-          }
-        });
+    answers.forEach((node, answer) -> {
+      if (answer.state() == Future.State.SUCCESS) {
+        results.put(node, answer.resultNow());
+      }
+    });
     return results;
   }
 }

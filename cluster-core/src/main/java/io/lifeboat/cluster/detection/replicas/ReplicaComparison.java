@@ -142,12 +142,11 @@ public final class ReplicaComparison {
   public void onFact(Fact fact) {
     if (fact instanceof Fact.BackupRestored) {
       arbiter.onBackupRestored();
-      context.run(
-          () -> {
-            if (reported != null) {
-              var _ = compare(null);
-            }
-          });
+      context.run(() -> {
+        if (reported != null) {
+          var _ = compare(null);
+        }
+      });
     }
   }
 
@@ -170,15 +169,11 @@ public final class ReplicaComparison {
 
   private static List<Symptom> suspicious(List<Replica> replicas) {
     return replicas.stream()
-        .map(
-            each ->
-                new Symptom(
-                    each,
-                    each.probe().isCorrupted(),
-                    replicas.stream()
-                        .map(Replica::probe)
-                        .filter(each.probe()::contradicts)
-                        .count()))
+        .map(each ->
+            new Symptom(
+                each,
+                each.probe().isCorrupted(),
+                replicas.stream().map(Replica::probe).filter(each.probe()::contradicts).count()))
         .filter(each -> each.isCorrupted || each.contradictions > 0)
         .toList();
   }
@@ -307,9 +302,8 @@ public final class ReplicaComparison {
             verdict.groups().stream().map(DigestGroup::nodes).toList(),
             verdict.suspects(),
             judged.pairs.stream()
-                .map(
-                    pair ->
-                        pair.differences.differences().stream().map(each -> each.key()).toList())
+                .map(pair ->
+                    pair.differences.differences().stream().map(each -> each.key()).toList())
                 .toList(),
             compared);
     if (cause == null && now.equals(reported)) {

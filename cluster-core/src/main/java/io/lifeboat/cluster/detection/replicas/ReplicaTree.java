@@ -25,9 +25,8 @@ public record ReplicaTree(
 
   public ReplicaTree withEntries(Map<String, Versioned> read) {
     Map<Integer, Map<String, Versioned>> byLeaf = new HashMap<>();
-    read.forEach(
-        (key, entry) ->
-            byLeaf.computeIfAbsent(LeafDigests.leafOf(key), _ -> new HashMap<>()).put(key, entry));
+    read.forEach((key, entry) ->
+        byLeaf.computeIfAbsent(LeafDigests.leafOf(key), _ -> new HashMap<>()).put(key, entry));
     return new ReplicaTree(summary, tree, byLeaf);
   }
 

@@ -110,12 +110,11 @@ final class AppendGuard {
   /** Refuses entries that do not fit the log, but accepts the leader. */
   private CompletableFuture<AppendResponse> refuse(AppendRequest request) {
     return forwardToEngine(heartbeat(request.term(), request.leader(), request.commitIndex()))
-        .thenApply(
-            heard ->
-                AppendResponse.builder()
-                    .withStatus(RaftResponse.Status.ERROR)
-                    .withError(RaftError.Type.ILLEGAL_MEMBER_STATE)
-                    .build());
+        .thenApply(heard ->
+            AppendResponse.builder()
+                .withStatus(RaftResponse.Status.ERROR)
+                .withError(RaftError.Type.ILLEGAL_MEMBER_STATE)
+                .build());
   }
 
   /**

@@ -77,11 +77,10 @@ public final class AtomixEngine implements EmbeddedEngine {
   public CompletableFuture<Void> stop(NodeProcess process, Path directory) {
     return process
         .discard()
-        .handleAsync(
-            (ended, error) -> {
-              storeChecksums(directory, ((AtomixNode) process).lastKnownState());
-              return null;
-            });
+        .handleAsync((ended, error) -> {
+          storeChecksums(directory, ((AtomixNode) process).lastKnownState());
+          return null;
+        });
   }
 
   private static void storeChecksums(Path directory, ChecksumWriter.EngineState known) {

@@ -110,20 +110,18 @@ public final class AtomixNode
       Collection<NodeId> voters,
       @Nullable CommandId cause) {
     List<MemberId> members = voters.stream().map(ClusterNetwork::memberId).toList();
-    thread.run(
-        () -> {
-          components.appends.startIfAlone();
-          context.configurations().start();
-          entry
-              .apply(members)
-              .whenComplete(
-                  (started, error) -> {
-                    if (error != null) {
-                      LOG.debug("{} ended before it had joined", self, error);
-                    }
-                  });
-          thread.run(() -> onStarted(cause)); // after the engine has taken its role
-        });
+    thread.run(() -> {
+      components.appends.startIfAlone();
+      context.configurations().start();
+      entry
+          .apply(members)
+          .whenComplete((started, error) -> {
+            if (error != null) {
+              LOG.debug("{} ended before it had joined", self, error);
+            }
+          });
+      thread.run(() -> onStarted(cause)); // after the engine has taken its role
+    });
   }
 
   private void onStarted(@Nullable CommandId cause) {
@@ -148,16 +146,15 @@ public final class AtomixNode
     }
     context
         .getThreadContext()
-        .execute(
-            () -> {
-              sampling.set(false);
-              if (!components.hasEnded()) {
-                components.acknowledged.recordAppended(context.getCommitIndex());
-                components.roles.reportNewTerm();
-                components.monitor.sample();
-                components.timer.sample();
-              }
-            });
+        .execute(() -> {
+          sampling.set(false);
+          if (!components.hasEnded()) {
+            components.acknowledged.recordAppended(context.getCommitIndex());
+            components.roles.reportNewTerm();
+            components.monitor.sample();
+            components.timer.sample();
+          }
+        });
   }
 
   /** Reports without waking the node's thread. */
@@ -202,19 +199,18 @@ public final class AtomixNode
     context
         .getServiceManager()
         .executor()
-        .execute(
-            () -> {
-              if (components.hasEnded()) {
-                answer.completeExceptionally(
-                    new RefusedByNodeException(Explanation.PROCESS_ENDED.of()));
-                return;
-              }
-              try {
-                answer.complete(task.apply(components.probe));
-              } catch (RuntimeException e) {
-                answer.completeExceptionally(e);
-              }
-            });
+        .execute(() -> {
+          if (components.hasEnded()) {
+            answer.completeExceptionally(
+                new RefusedByNodeException(Explanation.PROCESS_ENDED.of()));
+            return;
+          }
+          try {
+            answer.complete(task.apply(components.probe));
+          } catch (RuntimeException e) {
+            answer.completeExceptionally(e);
+          }
+        });
     return answer.orTimeout(ACT_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
@@ -240,14 +236,12 @@ public final class AtomixNode
    */
   @Override
   public void reconnectMember(NodeId member) {
-    thread.run(
-        () -> {
-          RaftMemberContext state =
-              context.getCluster().getMemberState(MemberId.from(member.value()));
-          if (state != null) {
-            state.resetFailureCount();
-          }
-        });
+    thread.run(() -> {
+      RaftMemberContext state = context.getCluster().getMemberState(MemberId.from(member.value()));
+      if (state != null) {
+        state.resetFailureCount();
+      }
+    });
   }
 
   /**
@@ -358,16 +352,15 @@ public final class AtomixNode
     // The log is closed on the Raft thread, by its last task, so that no task finds it closed.
     CompletableFuture<Void> closed =
         CompletableFuture.runAsync(this::closeEngine, context.getThreadContext());
-    return closed.handleAsync(
-        (done, error) -> {
-          if (error != null) {
-            LOG.debug("{} did not leave its role cleanly", self, error);
-          }
-          thread.abandonRequests();
-          components.votes.close();
-          components.acknowledged.close();
-          return null;
-        });
+    return closed.handleAsync((done, error) -> {
+      if (error != null) {
+        LOG.debug("{} did not leave its role cleanly", self, error);
+      }
+      thread.abandonRequests();
+      components.votes.close();
+      components.acknowledged.close();
+      return null;
+    });
   }
 
   private void closeEngine() {

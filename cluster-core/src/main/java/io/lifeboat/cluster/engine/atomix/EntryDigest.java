@@ -58,11 +58,10 @@ final class EntryDigest {
         // The order of a set may change on its way to another node.
         configuration.members().stream()
             .sorted(Comparator.comparing(member -> member.memberId().id()))
-            .forEach(
-                member -> {
-                  putString(hash, member.memberId().id());
-                  hash.putInt(member.getType().ordinal());
-                });
+            .forEach(member -> {
+              putString(hash, member.memberId().id());
+              hash.putInt(member.getType().ordinal());
+            });
       }
       default -> {
         // An entry without type-specific fields.

@@ -68,14 +68,13 @@ final class LatestSnapshotStore extends SnapshotStore {
 
   /** Writes the file on another thread. The snapshot may be used once that is done. */
   CompletableFuture<Void> save(SnapshotImage image) {
-    return CompletableFuture.runAsync(
-        () -> {
-          try {
-            files.replaceWith(image);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e.getMessage(), e);
-          }
-        });
+    return CompletableFuture.runAsync(() -> {
+      try {
+        files.replaceWith(image);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e.getMessage(), e);
+      }
+    });
   }
 
   /** Uses a saved snapshot of this node's own state. */

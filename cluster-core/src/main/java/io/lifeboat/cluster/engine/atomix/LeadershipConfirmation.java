@@ -76,10 +76,9 @@ final class LeadershipConfirmation {
   }
 
   private void refuse(List<CompletableFuture<Void>> questions) {
-    questions.forEach(
-        question ->
-            question.completeExceptionally(
-                new RefusedByNodeException(Explanation.LEADERSHIP_NOT_CONFIRMED.of(self))));
+    questions.forEach(question ->
+        question.completeExceptionally(
+            new RefusedByNodeException(Explanation.LEADERSHIP_NOT_CONFIRMED.of(self))));
   }
 
   /**
@@ -180,9 +179,8 @@ final class LeadershipConfirmation {
       var _ =
           voters
               .sendHeartbeat(voter, ofTerm)
-              .whenComplete(
-                  (accepted, error) ->
-                      voters.runOnRaftThread(() -> onResponse(voter, error == null && accepted)));
+              .whenComplete((accepted, error) ->
+                  voters.runOnRaftThread(() -> onResponse(voter, error == null && accepted)));
     }
 
     private void onResponse(NodeId voter, boolean accepted) {

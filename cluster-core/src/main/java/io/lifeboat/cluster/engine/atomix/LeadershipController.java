@@ -59,13 +59,12 @@ record LeadershipController(NodeId self, RaftContext context) {
     Consumer<RaftMember> listener = elected::complete;
     context.addLeaderElectionListener(listener);
     context.transition(RaftServer.Role.CANDIDATE);
-    return elected.thenRun(
-        () -> {
-          context.removeLeaderElectionListener(listener);
-          if (!context.isLeader()) {
-            throw new IllegalStateException("Failed to transfer leadership");
-          }
-        });
+    return elected.thenRun(() -> {
+      context.removeLeaderElectionListener(listener);
+      if (!context.isLeader()) {
+        throw new IllegalStateException("Failed to transfer leadership");
+      }
+    });
   }
 
   ClockGuard.Leader asGuarded() {

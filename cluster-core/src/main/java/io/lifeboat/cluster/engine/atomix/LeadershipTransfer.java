@@ -72,27 +72,24 @@ final class LeadershipTransfer {
    */
   <T> CompletableFuture<T> transferTo(NodeId heir, Supplier<CompletableFuture<T>> stepDown) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    log.runOnRaftThread(
-        () -> {
-          if (underWay) {
-            refuse(result, Explanation.TRANSFER_IN_PROGRESS.of(self));
-          } else if (!log.isLeader()) {
-            refuse(result, Explanation.NOT_LEADER.of(self));
-          } else if (!log.isVoter(heir)) {
-            refuse(result, Explanation.CANNOT_VOTE.of(heir));
-          } else {
-            underWay = true;
-            var _ =
-                result.whenComplete(
-                    (done, error) ->
-                        log.runOnRaftThread(
-                            () -> {
-                              underWay = false;
-                              writesWait = false;
-                            }));
-            new Attempt<>(heir, stepDown, result, log.lastIndex()).check();
-          }
-        });
+    log.runOnRaftThread(() -> {
+      if (underWay) {
+        refuse(result, Explanation.TRANSFER_IN_PROGRESS.of(self));
+      } else if (!log.isLeader()) {
+        refuse(result, Explanation.NOT_LEADER.of(self));
+      } else if (!log.isVoter(heir)) {
+        refuse(result, Explanation.CANNOT_VOTE.of(heir));
+      } else {
+        underWay = true;
+        var _ =
+            result.whenComplete((done, error) ->
+                log.runOnRaftThread(() -> {
+                  underWay = false;
+                  writesWait = false;
+                }));
+        new Attempt<>(heir, stepDown, result, log.lastIndex()).check();
+      }
+    });
     return result;
   }
 

@@ -11,9 +11,8 @@ record LocalReadHandler(
     GuardedContext context, ReplicaProbe probe, RaftNodeMonitor monitor, long lastIndexAtStart) {
   void register(EndpointServices endpoint) {
     LocalReads.handlers(probe, this::hasAppliedStoredEntries)
-        .forEach(
-            (type, answer) ->
-                endpoint.messaging().registerHandler(type, (sender, key) -> serve(key, answer)));
+        .forEach((type, answer) ->
+            endpoint.messaging().registerHandler(type, (sender, key) -> serve(key, answer)));
   }
 
   /**

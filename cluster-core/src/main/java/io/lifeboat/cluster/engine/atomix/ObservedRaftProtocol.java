@@ -83,13 +83,12 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     NodeId to = new NodeId(member.id());
     count(member, kind);
     components.facts.offer(self.value(), new Fact.MessageSent(self, to, kind, requestTerm));
-    return answer.whenComplete(
-        (response, error) ->
-            components.facts.offer(
-                self.value(),
-                error == null
-                    ? new Fact.MessageAnswered(self, to, kind, requestTerm, granted.test(response))
-                    : new Fact.MessageUnanswered(self, to, kind, requestTerm)));
+    return answer.whenComplete((response, error) ->
+        components.facts.offer(
+            self.value(),
+            error == null
+                ? new Fact.MessageAnswered(self, to, kind, requestTerm, granted.test(response))
+                : new Fact.MessageUnanswered(self, to, kind, requestTerm)));
   }
 
   private static boolean isOk(RaftResponse response) {
@@ -113,13 +112,11 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     }
     count(to, MessageKind.MEMBERSHIP);
     return super.reconfigure(to, request)
-        .thenCompose(
-            answer ->
-                // After this error the engine would never ask again.
-                answer.error() != null
-                        && answer.error().type() == RaftError.Type.CONFIGURATION_ERROR
-                    ? retryResponse()
-                    : adoptConfiguration(answer));
+        .thenCompose(answer ->
+            // After this error the engine would never ask again.
+            answer.error() != null && answer.error().type() == RaftError.Type.CONFIGURATION_ERROR
+                ? retryResponse()
+                : adoptConfiguration(answer));
   }
 
   private static CompletableFuture<ReconfigureResponse> retryResponse() {
@@ -173,11 +170,10 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     }
     return observeRequest(
             to, MessageKind.POLL, request.term(), super.poll(to, request), PollResponse::accepted)
-        .thenApply(
-            answer ->
-                answer.accepted() && components.preVotes.shouldYield(request)
-                    ? RequestHandlers.pollResponse(request.term(), false)
-                    : answer);
+        .thenApply(answer ->
+            answer.accepted() && components.preVotes.shouldYield(request)
+                ? RequestHandlers.pollResponse(request.term(), false)
+                : answer);
   }
 
   @Override
@@ -221,15 +217,14 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
             : null;
     CompletableFuture<?> configured =
         first == null ? CompletableFuture.completedFuture(null) : configure(to, first);
-    return configured.thenCompose(
-        answered ->
-            observeRequest(
-                to,
-                MessageKind.INSTALL,
-                request.term(),
-                sendPart(to, request, PART_ATTEMPTS)
-                    .thenApply(answer -> probeTermIfRefused(to, request, answer)),
-                ObservedRaftProtocol::isOk));
+    return configured.thenCompose(answered ->
+        observeRequest(
+            to,
+            MessageKind.INSTALL,
+            request.term(),
+            sendPart(to, request, PART_ATTEMPTS)
+                .thenApply(answer -> probeTermIfRefused(to, request, answer)),
+            ObservedRaftProtocol::isOk));
   }
 
   /**
@@ -239,14 +234,13 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   private CompletableFuture<InstallResponse> sendPart(
       MemberId to, InstallRequest request, int attempts) {
     return super.install(to, request)
-        .exceptionallyCompose(
-            error ->
-                attempts > 1
-                        && request.chunkOffset() > 0
-                        && request.term() == components.context.getTerm()
-                        && Throwables.getRootCause(error) instanceof TimeoutException
-                    ? sendPart(to, request, attempts - 1)
-                    : CompletableFuture.failedFuture(error));
+        .exceptionallyCompose(error ->
+            attempts > 1
+                    && request.chunkOffset() > 0
+                    && request.term() == components.context.getTerm()
+                    && Throwables.getRootCause(error) instanceof TimeoutException
+                ? sendPart(to, request, attempts - 1)
+                : CompletableFuture.failedFuture(error));
   }
 
   /**
@@ -258,9 +252,8 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     if (!isOk(answer)) {
       var _ =
           append(to, AppendGuard.heartbeat(request.term(), request.leader(), 0))
-              .thenAccept(
-                  heard ->
-                      components.thread.run(() -> components.leadership.yieldTo(heard.term())));
+              .thenAccept(heard ->
+                  components.thread.run(() -> components.leadership.yieldTo(heard.term())));
     }
     return answer;
   }
@@ -290,16 +283,15 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
       components.acknowledged.recordAppended(request.prevLogIndex() + request.entries().size());
     }
     CompletableFuture<AppendResponse> answer = dropIfStaleTerm(request, super.append(to, request));
-    return answer.whenComplete(
-        (response, error) -> {
-          if (error == null) {
-            heartbeatDeduplicator.onResponse(to, request, sentMs, response);
-            components.heartbeats.onFollowerResponse(new NodeId(to.id()));
-            components.roles.onAppendResponse();
-          } else {
-            heartbeatDeduplicator.onNoResponse(to);
-          }
-        });
+    return answer.whenComplete((response, error) -> {
+      if (error == null) {
+        heartbeatDeduplicator.onResponse(to, request, sentMs, response);
+        components.heartbeats.onFollowerResponse(new NodeId(to.id()));
+        components.roles.onAppendResponse();
+      } else {
+        heartbeatDeduplicator.onNoResponse(to);
+      }
+    });
   }
 
   /**
@@ -335,21 +327,19 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
   @Override
   public void registerLeaveHandler(
       Function<LeaveRequest, CompletableFuture<LeaveResponse>> handler) {
-    super.registerLeaveHandler(
-        request ->
-            handlers.onConfigurationChange(
-                () -> handler.apply(request),
-                () -> LeaveResponse.builder().withStatus(RaftResponse.Status.ERROR).build()));
+    super.registerLeaveHandler(request ->
+        handlers.onConfigurationChange(
+            () -> handler.apply(request),
+            () -> LeaveResponse.builder().withStatus(RaftResponse.Status.ERROR).build()));
   }
 
   @Override
   public void registerReconfigureHandler(
       Function<ReconfigureRequest, CompletableFuture<ReconfigureResponse>> handler) {
-    super.registerReconfigureHandler(
-        request ->
-            handlers.onConfigurationChange(
-                () -> handler.apply(withOwnConfiguration(request)),
-                () -> ReconfigureResponse.builder().withStatus(RaftResponse.Status.ERROR).build()));
+    super.registerReconfigureHandler(request ->
+        handlers.onConfigurationChange(
+            () -> handler.apply(withOwnConfiguration(request)),
+            () -> ReconfigureResponse.builder().withStatus(RaftResponse.Status.ERROR).build()));
   }
 
   @Override

@@ -29,12 +29,11 @@ final class RaftThread {
   }
 
   void run(Runnable task) {
-    context.execute(
-        () -> {
-          if (!ended.getAsBoolean()) {
-            task.run();
-          }
-        });
+    context.execute(() -> {
+      if (!ended.getAsBoolean()) {
+        task.run();
+      }
+    });
   }
 
   void schedule(Duration delay, Runnable task) {
@@ -66,27 +65,24 @@ final class RaftThread {
   /** Fails the open requests once the thread has ended. They may have taken effect. */
   void abandonRequests() {
     closed = true;
-    asked.forEach(
-        (request, open) ->
-            open.completeExceptionally(new ExplainedIOException(Explanation.PROCESS_ENDED.of())));
+    asked.forEach((request, open) ->
+        open.completeExceptionally(new ExplainedIOException(Explanation.PROCESS_ENDED.of())));
   }
 
   /** Runs a task without a time limit, for a sender that has its own. */
   <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> task) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    context.execute(
-        () -> {
-          if (ended.getAsBoolean()) {
-            answer.completeExceptionally(
-                new RefusedByNodeException(Explanation.PROCESS_ENDED.of()));
-            return;
-          }
-          try {
-            Futures.forward(task.get(), answer);
-          } catch (RuntimeException e) {
-            answer.completeExceptionally(e);
-          }
-        });
+    context.execute(() -> {
+      if (ended.getAsBoolean()) {
+        answer.completeExceptionally(new RefusedByNodeException(Explanation.PROCESS_ENDED.of()));
+        return;
+      }
+      try {
+        Futures.forward(task.get(), answer);
+      } catch (RuntimeException e) {
+        answer.completeExceptionally(e);
+      }
+    });
     return answer;
   }
 

@@ -89,14 +89,13 @@ final class ReadGate {
     var _ =
         confirmation
             .confirm()
-            .whenComplete(
-                (confirmed, error) -> {
-                  if (error == null) {
-                    answerOnceApplied(read);
-                  } else {
-                    refuse(read);
-                  }
-                });
+            .whenComplete((confirmed, error) -> {
+              if (error == null) {
+                answerOnceApplied(read);
+              } else {
+                refuse(read);
+              }
+            });
   }
 
   private void answerOnceApplied(Read read) {

@@ -69,13 +69,12 @@ final class RecordGuard implements IndexedLog.Verifier {
     long met = metByAppend;
     return met == 0 || !isEnabled()
         ? answer
-        : answer.thenApply(
-            response -> {
-              if (!response.succeeded() && response.lastLogIndex() >= met) {
-                withhold(met);
-              }
-              return response;
-            });
+        : answer.thenApply(response -> {
+          if (!response.succeeded() && response.lastLogIndex() >= met) {
+            withhold(met);
+          }
+          return response;
+        });
   }
 
   /** Called on the Raft thread, while the engine reads the record. */
@@ -86,12 +85,11 @@ final class RecordGuard implements IndexedLog.Verifier {
     damaged = true;
     facts.offer(self.value(), new Fact.RecordWithheld(self, index));
     leaders.onRecordWithheld(self);
-    thread.run(
-        () -> {
-          if (context.getRole() == RaftServer.Role.LEADER) {
-            new LeadershipController(self, context).stepDown();
-          }
-        });
+    thread.run(() -> {
+      if (context.getRole() == RaftServer.Role.LEADER) {
+        new LeadershipController(self, context).stepDown();
+      }
+    });
   }
 
   /** Whether the node may send entries and ask for votes. Callable from any thread. */

@@ -65,12 +65,11 @@ final class ReplicationMonitor {
 
   private void closeOrphanedReaders(List<RaftMemberContext> members) {
     List<MemberId> present = members.stream().map(member -> member.getMember().memberId()).toList();
-    readers.forEach(
-        (member, reader) -> {
-          if (!present.contains(member)) {
-            reader.close();
-          }
-        });
+    readers.forEach((member, reader) -> {
+      if (!present.contains(member)) {
+        reader.close();
+      }
+    });
     readers.keySet().retainAll(present);
     for (RaftMemberContext member : members) {
       RaftLogReader now = member.getLogReader();

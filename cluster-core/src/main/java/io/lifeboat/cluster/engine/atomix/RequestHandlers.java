@@ -170,11 +170,10 @@ record RequestHandlers(AtomixComponents node) {
     JoinResponse refusal = JoinResponse.builder().withStatus(RaftResponse.Status.ERROR).build();
     return onConfigurationChange(
         () ->
-            node.thread.call(
-                () ->
-                    isRemovedVoter(request.member())
-                        ? CompletableFuture.completedFuture(refusal)
-                        : node.context.getRaftRole().onJoin(request)),
+            node.thread.call(() ->
+                isRemovedVoter(request.member())
+                    ? CompletableFuture.completedFuture(refusal)
+                    : node.context.getRaftRole().onJoin(request)),
         () -> refusal);
   }
 
@@ -203,13 +202,12 @@ record RequestHandlers(AtomixComponents node) {
   CompletableFuture<CommandResponse> onCommand(
       Supplier<CompletableFuture<CommandResponse>> engine) {
     return (node.transfer.areWritesPaused() ? writesPausedResponse() : engine.get())
-        .thenApply(
-            response -> {
-              // A leader that is the only voter sends its entries to no other node before it
-              // acknowledges them.
-              node.acknowledged.recordAppended(node.probe.lastIndex());
-              return response;
-            });
+        .thenApply(response -> {
+          // A leader that is the only voter sends its entries to no other node before it
+          // acknowledges them.
+          node.acknowledged.recordAppended(node.probe.lastIndex());
+          return response;
+        });
   }
 
   private static CompletableFuture<CommandResponse> writesPausedResponse() {

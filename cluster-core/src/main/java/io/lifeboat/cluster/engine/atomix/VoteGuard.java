@@ -96,24 +96,22 @@ final class VoteGuard {
     return request ->
         engine
             .apply(request)
-            .thenCompose(
-                answer ->
-                    answer.voted()
-                        ? CompletableFuture.supplyAsync(
-                            () -> mayVote(request) ? answer : refusal(answer), WRITING)
-                        : CompletableFuture.completedFuture(answer));
+            .thenCompose(answer ->
+                answer.voted()
+                    ? CompletableFuture.supplyAsync(
+                        () -> mayVote(request) ? answer : refusal(answer), WRITING)
+                    : CompletableFuture.completedFuture(answer));
   }
 
   /** Asks for a vote. A candidate's vote for itself is stored first. */
   CompletableFuture<VoteResponse> requestVote(
       VoteRequest request, Supplier<CompletableFuture<VoteResponse>> ask) {
     return CompletableFuture.supplyAsync(() -> mayVote(request), WRITING)
-        .thenCompose(
-            kept ->
-                kept
-                    ? ask.get()
-                    : CompletableFuture.failedFuture(
-                        new IllegalStateException("its vote for itself was not kept")));
+        .thenCompose(kept ->
+            kept
+                ? ask.get()
+                : CompletableFuture.failedFuture(
+                    new IllegalStateException("its vote for itself was not kept")));
   }
 
   private static VoteResponse refusal(VoteResponse given) {

@@ -177,24 +177,19 @@ final class ClientTls implements ExternalCluster.Certificates {
 
   private void sampleEndDate(NodeId node) {
     expiredAt(node)
-        .ifPresent(
-            end ->
-                outputs.offer(
-                    node,
-                    TroubleSign.EXPIRED_CERTIFICATE,
-                    "openssl x509 -noout -enddate -in "
-                        + OutputSampler.pathOf("pki/" + node + ".crt"),
-                    () -> List.of("notAfter=" + OPENSSL_TIME.format(end))));
+        .ifPresent(end ->
+            outputs.offer(
+                node,
+                TroubleSign.EXPIRED_CERTIFICATE,
+                "openssl x509 -noout -enddate -in " + OutputSampler.pathOf("pki/" + node + ".crt"),
+                () -> List.of("notAfter=" + OPENSSL_TIME.format(end))));
   }
 
   Fact.Certificates describe(List<NodeId> members) {
     return new Fact.Certificates(
         Stream.concat(members.stream(), Stream.of(NodeId.CLIENT))
-            .flatMap(
-                node ->
-                    read(node)
-                        .map(each -> AddressBook.describe(node, each, Instant.now()))
-                        .stream())
+            .flatMap(node ->
+                read(node).map(each -> AddressBook.describe(node, each, Instant.now())).stream())
             .toList(),
         members.stream()
             .filter(node -> isRefused(node) || expiredAt(node).isPresent())

@@ -39,20 +39,19 @@ record ClusterChanges(EtcdPorts ports, MemberList list, Supplier<Optional<EtcdMe
     CompletableFuture<T> result = new CompletableFuture<>();
     Thread.ofVirtual()
         .name("etcd-call")
-        .start(
-            () -> {
-              try {
-                result.complete(call.run());
-              } catch (EtcdApi.ErrorAnswer e) {
-                result.completeExceptionally(
-                    e.isIndefinite() ? e : new RefusedByNodeException(e.phrase()));
-              } catch (IOException | RuntimeException e) {
-                result.completeExceptionally(e);
-              } catch (InterruptedException e) {
-                result.completeExceptionally(e);
-                Thread.currentThread().interrupt();
-              }
-            });
+        .start(() -> {
+          try {
+            result.complete(call.run());
+          } catch (EtcdApi.ErrorAnswer e) {
+            result.completeExceptionally(
+                e.isIndefinite() ? e : new RefusedByNodeException(e.phrase()));
+          } catch (IOException | RuntimeException e) {
+            result.completeExceptionally(e);
+          } catch (InterruptedException e) {
+            result.completeExceptionally(e);
+            Thread.currentThread().interrupt();
+          }
+        });
     return result;
   }
 
@@ -86,16 +85,15 @@ record ClusterChanges(EtcdPorts ports, MemberList list, Supplier<Optional<EtcdMe
   }
 
   CompletableFuture<?> addLearner(NodeId node) {
-    return async(
-        () -> {
-          if (list.find(node).isEmpty()) {
-            change(
-                this::requireLeader,
-                "add",
-                Map.of("peerURLs", List.of(ports.peerUrl(node)), "isLearner", true));
-          }
-          return node;
-        });
+    return async(() -> {
+      if (list.find(node).isEmpty()) {
+        change(
+            this::requireLeader,
+            "add",
+            Map.of("peerURLs", List.of(ports.peerUrl(node)), "isLearner", true));
+      }
+      return node;
+    });
   }
 
   /** Completes when the member votes. etcd refuses to promote it until it has caught up. */
@@ -148,22 +146,20 @@ record ClusterChanges(EtcdPorts ports, MemberList list, Supplier<Optional<EtcdMe
 
   /** A linearizable read comes first, so that the list has every change that was committed. */
   CompletableFuture<Boolean> isMember(EtcdMember via, NodeId node) {
-    return async(
-        () -> {
-          via.api.post("kv/range", Map.of("key", EtcdApi.toBase64("health")), ANSWER_MS);
-          list.onOwnChange(
-              list.parse(via.api.getAsPeer("members", Map.of(), ANSWER_MS)),
-              via.lastReport().appliedIndex());
-          return list.find(node).isPresent();
-        });
+    return async(() -> {
+      via.api.post("kv/range", Map.of("key", EtcdApi.toBase64("health")), ANSWER_MS);
+      list.onOwnChange(
+          list.parse(via.api.getAsPeer("members", Map.of(), ANSWER_MS)),
+          via.lastReport().appliedIndex());
+      return list.find(node).isPresent();
+    });
   }
 
   CompletableFuture<?> moveLeader(NodeId to) {
-    return async(
-        () ->
-            requireLeader()
-                .api
-                .post("maintenance/transfer-leadership", Map.of("targetID", idOf(to)), ANSWER_MS));
+    return async(() ->
+        requireLeader()
+            .api
+            .post("maintenance/transfer-leadership", Map.of("targetID", idOf(to)), ANSWER_MS));
   }
 
   /** Overwrites one key, so that a compaction frees the space again. */

@@ -165,28 +165,25 @@ final class EtcdClient implements EngineClient {
     List<NodeId> inTurn = new ArrayList<>(any);
     Collections.rotate(inTurn, -rotation.getAndIncrement());
     return HedgedRead.from(inTurn, timeoutMs, (node, leftMs) -> localRead(node, operation, leftMs))
-        .thenApply(
-            result ->
-                result instanceof OperationResult.Stale stale
-                    ? new OperationResult.Ok(stale.entry(), stale.node(), 0)
-                    : result);
+        .thenApply(result ->
+            result instanceof OperationResult.Stale stale
+                ? new OperationResult.Ok(stale.entry(), stale.node(), 0)
+                : result);
   }
 
   @Override
   public CompletableFuture<OperationResult> localRead(NodeId node, Operation read, long timeoutMs) {
-    return run(
-        () -> {
-          KeyValueCall call = KeyValueCall.of(read, true);
-          try {
-            return new OperationResult.Stale(
-                call.entry().apply(send(new Attempt(node, 0), call, deadline(timeoutMs), true)),
-                node);
-          } catch (IOException e) {
-            return e instanceof Http.NotSentException
-                ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)
-                : toResult(e, false);
-          }
-        });
+    return run(() -> {
+      KeyValueCall call = KeyValueCall.of(read, true);
+      try {
+        return new OperationResult.Stale(
+            call.entry().apply(send(new Attempt(node, 0), call, deadline(timeoutMs), true)), node);
+      } catch (IOException e) {
+        return e instanceof Http.NotSentException
+            ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)
+            : toResult(e, false);
+      }
+    });
   }
 
   private CompletableFuture<OperationResult> run(ClusterChanges.Call<OperationResult> operation) {
@@ -195,11 +192,10 @@ final class EtcdClient implements EngineClient {
           new OperationResult.Fail(OperationResult.Reason.OVERLOADED));
     }
     return ClusterChanges.async(operation)
-        .handle(
-            (result, error) -> {
-              places.release();
-              return error == null ? result : new OperationResult.NotKnown(Phrase.of(error));
-            });
+        .handle((result, error) -> {
+          places.release();
+          return error == null ? result : new OperationResult.NotKnown(Phrase.of(error));
+        });
   }
 
   private OperationResult sendToLeader(Operation operation, long deadline)

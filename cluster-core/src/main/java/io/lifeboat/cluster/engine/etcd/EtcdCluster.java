@@ -133,17 +133,16 @@ final class EtcdCluster implements ExternalCluster {
   private void repeat(long pauseMs, Runnable task) {
     Thread.ofVirtual()
         .name("etcd-sampler")
-        .start(
-            () -> {
-              while (!closed) {
-                try {
-                  task.run();
-                } catch (RuntimeException e) {
-                  LOG.error("A periodic task failed and is tried again", e);
-                }
-                Polling.pause(pauseMs);
-              }
-            });
+        .start(() -> {
+          while (!closed) {
+            try {
+              task.run();
+            } catch (RuntimeException e) {
+              LOG.error("A periodic task failed and is tried again", e);
+            }
+            Polling.pause(pauseMs);
+          }
+        });
   }
 
   private void sampleFiles() {
@@ -175,11 +174,10 @@ final class EtcdCluster implements ExternalCluster {
 
   Optional<EtcdMember> leader() {
     return runningMembers().stream()
-        .filter(
-            member ->
-                member.lastReport().role() == Role.LEADER
-                    && member.lastReport().term() == list.highestLeaderTerm()
-                    && !member.monitor.awaitsReadiness())
+        .filter(member ->
+            member.lastReport().role() == Role.LEADER
+                && member.lastReport().term() == list.highestLeaderTerm()
+                && !member.monitor.awaitsReadiness())
         .findFirst();
   }
 
@@ -189,11 +187,10 @@ final class EtcdCluster implements ExternalCluster {
   public CompletableFuture<Void> auditKeys() {
     return CompletableFuture.runAsync(
             () -> readKeys(true), Thread.ofVirtual().name("etcd-audit")::start)
-        .exceptionally(
-            error -> {
-              LOG.error("The keys were not compared", error);
-              return null;
-            });
+        .exceptionally(error -> {
+          LOG.error("The keys were not compared", error);
+          return null;
+        });
   }
 
   private void readKeys(boolean comparesAll) {
@@ -276,15 +273,14 @@ final class EtcdCluster implements ExternalCluster {
     synchronized (flags) {
       List<MemberSettings> nodes =
           NodeId.ALL.stream()
-              .map(
-                  node ->
-                      new MemberSettings(
-                          node,
-                          list.find(node).map(entry -> Long.toHexString(entry.id())).orElse(null),
-                          ports.clientUrl(node),
-                          ports.peerUrl(node),
-                          setup.data().of(node).getFileName().toString(),
-                          flags.additionalFlags(node).arguments()))
+              .map(node ->
+                  new MemberSettings(
+                      node,
+                      list.find(node).map(entry -> Long.toHexString(entry.id())).orElse(null),
+                      ports.clientUrl(node),
+                      ports.peerUrl(node),
+                      setup.data().of(node).getFileName().toString(),
+                      flags.additionalFlags(node).arguments()))
               .toList();
       setup
           .facts()
@@ -307,11 +303,10 @@ final class EtcdCluster implements ExternalCluster {
   @Override
   public Optional<List<Listed>> members() {
     return list.entries()
-        .map(
-            entries ->
-                entries.stream()
-                    .map(entry -> new Listed(entry.node(), entry.id(), entry.learner()))
-                    .toList());
+        .map(entries ->
+            entries.stream()
+                .map(entry -> new Listed(entry.node(), entry.id(), entry.learner()))
+                .toList());
   }
 
   @Override
@@ -341,10 +336,9 @@ final class EtcdCluster implements ExternalCluster {
     return list.find(node)
         .filter(entry -> entry.name().isEmpty())
         .filter(entry -> ports.nodeWithPeerUrl(entry.peerUrl()).isEmpty())
-        .map(
-            entry ->
-                Explanation.ETCD_ADDED_WITH_WRONG_URL.of(
-                    entry.peerUrl(), Long.toHexString(entry.id())));
+        .map(entry ->
+            Explanation.ETCD_ADDED_WITH_WRONG_URL.of(
+                entry.peerUrl(), Long.toHexString(entry.id())));
   }
 
   // Processes
@@ -458,16 +452,14 @@ final class EtcdCluster implements ExternalCluster {
 
   @Override
   public CompletableFuture<StateCorruptor.Change> corruptStore(NodeId node) {
-    return ClusterChanges.async(
-        () ->
-            StoreCorruptor.corrupt(
-                find(node)
-                    .orElseThrow(
-                        () -> new RefusedByNodeException(Explanation.NOT_RUNNING.of(node))),
-                setup.data().of(node),
-                runningMembers(),
-                auditor,
-                outputs));
+    return ClusterChanges.async(() ->
+        StoreCorruptor.corrupt(
+            find(node)
+                .orElseThrow(() -> new RefusedByNodeException(Explanation.NOT_RUNNING.of(node))),
+            setup.data().of(node),
+            runningMembers(),
+            auditor,
+            outputs));
   }
 
   @Override
@@ -520,9 +512,8 @@ final class EtcdCluster implements ExternalCluster {
     // Any of them may lead by then, so the strictest one counts.
     return others.stream()
         .map(MemberList.Entry::node)
-        .filter(
-            other ->
-                connected.contains(other) && flags.additionalFlags(other).checksReconfiguration())
+        .filter(other ->
+            connected.contains(other) && flags.additionalFlags(other).checksReconfiguration())
         .map(programs::of)
         .filter(program -> others.size() - absent.size() < program.votersNeededToAdd(others.size()))
         .findFirst()
@@ -541,10 +532,9 @@ final class EtcdCluster implements ExternalCluster {
   public CompletableFuture<Void> fillStore(NodeId node) {
     return find(node)
         .map(member -> changes.fillStore(member, auditor))
-        .orElseGet(
-            () ->
-                CompletableFuture.failedFuture(
-                    new RefusedByNodeException(Explanation.NOT_RUNNING.of(node))));
+        .orElseGet(() ->
+            CompletableFuture.failedFuture(
+                new RefusedByNodeException(Explanation.NOT_RUNNING.of(node))));
   }
 
   @Override

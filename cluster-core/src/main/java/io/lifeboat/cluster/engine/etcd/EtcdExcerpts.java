@@ -52,11 +52,10 @@ final class EtcdExcerpts {
           .forEach(listed::add);
     }
     Map<String, Versioned> values = new HashMap<>();
-    answers.forEachRemaining(
-        answer ->
-            answer
-                .path("kvs")
-                .forEach(pair -> values.put(keyOf(pair), Excerpt.shorten(EtcdApi.toEntry(pair)))));
+    answers.forEachRemaining(answer ->
+        answer
+            .path("kvs")
+            .forEach(pair -> values.put(keyOf(pair), Excerpt.shorten(EtcdApi.toEntry(pair)))));
     return new Excerpt(query.index(), allKeys - settings, values, listed);
   }
 

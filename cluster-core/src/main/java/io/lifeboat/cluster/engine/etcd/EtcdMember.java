@@ -132,15 +132,14 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
 
   /** Passes on the reason for its exit, before a start that is still watched fails with it. */
   void onExit(Consumer<Phrase> listener) {
-    exit.thenAccept(
-        reason -> {
-          if (isDismissed) {
-            settled.complete(null);
-          }
-          listener.accept(reason);
-          settled.completeExceptionally(
-              new ExplainedIOException(Explanation.NOT_STARTED.of(node, reason)));
-        });
+    exit.thenAccept(reason -> {
+      if (isDismissed) {
+        settled.complete(null);
+      }
+      listener.accept(reason);
+      settled.completeExceptionally(
+          new ExplainedIOException(Explanation.NOT_STARTED.of(node, reason)));
+    });
   }
 
   /** etcd finds some errors only when its peers answer, such as a log that has lost entries. */

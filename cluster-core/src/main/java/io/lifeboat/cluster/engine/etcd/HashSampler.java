@@ -206,13 +206,12 @@ final class HashSampler {
 
   private Position latestPosition() {
     return running.get().stream()
-        .flatMap(
-            member ->
-                member
-                    .monitor
-                    .lastStatus()
-                    .map(now -> new Position(now.revision(), now.commitIndex(), member))
-                    .stream())
+        .flatMap(member ->
+            member
+                .monitor
+                .lastStatus()
+                .map(now -> new Position(now.revision(), now.commitIndex(), member))
+                .stream())
         .max(Comparator.comparingLong(Position::revision))
         .orElse(Position.NONE);
   }

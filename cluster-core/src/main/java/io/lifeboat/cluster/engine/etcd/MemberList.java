@@ -73,12 +73,11 @@ final class MemberList {
           .flatMap(nodes -> nodes)
           .filter(node -> !found.containsKey(node))
           .findFirst()
-          .ifPresent(
-              node ->
-                  found.put(
-                      node,
-                      new Entry(
-                          node, id, name, peerUrl(each), each.path("isLearner").asBoolean(false))));
+          .ifPresent(node ->
+              found.put(
+                  node,
+                  new Entry(
+                      node, id, name, peerUrl(each), each.path("isLearner").asBoolean(false))));
     }
     return List.copyOf(found.values());
   }
@@ -137,9 +136,8 @@ final class MemberList {
 
   private static List<Member> toMembers(List<Entry> listed) {
     return listed.stream()
-        .map(
-            entry ->
-                new Member(entry.node, entry.learner ? MemberType.PROMOTABLE : MemberType.VOTER))
+        .map(entry ->
+            new Member(entry.node, entry.learner ? MemberType.PROMOTABLE : MemberType.VOTER))
         .toList();
   }
 

@@ -271,10 +271,9 @@ final class MemberMonitor {
               self,
               term,
               matched.entrySet().stream()
-                  .map(
-                      each ->
-                          new ReplicationProgress(
-                              each.getKey(), each.getValue() + 1, each.getValue(), 0))
+                  .map(each ->
+                      new ReplicationProgress(
+                          each.getKey(), each.getValue() + 1, each.getValue(), 0))
                   .toList()));
     }
   }

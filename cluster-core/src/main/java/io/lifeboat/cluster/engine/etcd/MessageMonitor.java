@@ -100,12 +100,11 @@ final class MessageMonitor {
   /** Reports the requests that have waited too long. Call it regularly. */
   void expire() {
     long limit = TimeUnit.MILLISECONDS.toNanos(network.requestTimeoutMs());
-    unanswered.forEach(
-        (question, asked) -> {
-          if (System.nanoTime() - asked.sinceNanos > limit && unanswered.remove(question, asked)) {
-            reportUnanswered(question, asked);
-          }
-        });
+    unanswered.forEach((question, asked) -> {
+      if (System.nanoTime() - asked.sinceNanos > limit && unanswered.remove(question, asked)) {
+        reportUnanswered(question, asked);
+      }
+    });
   }
 
   private void reportUnanswered(Question question, Asked asked) {

@@ -47,21 +47,16 @@ final class MetricsScraper {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       nodes.stream()
           .flatMap(node -> cluster.find(node).stream())
-          .forEach(
-              member ->
-                  threads.execute(
-                      () ->
-                          scrape(member)
-                              .ifPresent(
-                                  values -> {
-                                    found.put(member.node, values);
-                                    member
-                                        .metrics
-                                        .sendFailures()
-                                        .forEach(
-                                            (id, rate) ->
-                                                sendFailures.merge(id, rate, Double::sum));
-                                  })));
+          .forEach(member ->
+              threads.execute(() ->
+                  scrape(member)
+                      .ifPresent(values -> {
+                        found.put(member.node, values);
+                        member
+                            .metrics
+                            .sendFailures()
+                            .forEach((id, rate) -> sendFailures.merge(id, rate, Double::sum));
+                      })));
     }
     Map<NodeId, Map<MemberMetric, Double>> all = new TreeMap<>();
     for (NodeId node : nodes) {

@@ -79,16 +79,15 @@ final class OutputSampler {
   }
 
   void onLogLine(NodeId node, String line) {
-    LOG_SIGNS.forEach(
-        (text, sign) -> {
-          if (line.contains(text)) {
-            offer(
-                node,
-                sign,
-                "grep '" + text + "' " + pathOf(node + ".log") + " | tail -1",
-                () -> List.of(line));
-          }
-        });
+    LOG_SIGNS.forEach((text, sign) -> {
+      if (line.contains(text)) {
+        offer(
+            node,
+            sign,
+            "grep '" + text + "' " + pathOf(node + ".log") + " | tail -1",
+            () -> List.of(line));
+      }
+    });
   }
 
   /** A status lists the alarms as this command does. The log has no reliable line for them. */

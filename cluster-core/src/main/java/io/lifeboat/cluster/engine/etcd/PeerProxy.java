@@ -84,21 +84,20 @@ final class PeerProxy implements AutoCloseable {
   private Thread spawn(Exchange exchange, Socket... sockets) {
     return Thread.ofVirtual()
         .name("etcd-proxy")
-        .start(
-            () -> {
-              try {
-                exchange.run();
-              } catch (IOException e) {
-                LOG.trace("A connection between members has ended", e);
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              } finally {
-                for (Socket socket : sockets) {
-                  Http.close(socket);
-                  open.remove(socket);
-                }
-              }
-            });
+        .start(() -> {
+          try {
+            exchange.run();
+          } catch (IOException e) {
+            LOG.trace("A connection between members has ended", e);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          } finally {
+            for (Socket socket : sockets) {
+              Http.close(socket);
+              open.remove(socket);
+            }
+          }
+        });
   }
 
   private void accept(NodeId node, ServerSocket server) throws IOException {
@@ -161,25 +160,20 @@ final class PeerProxy implements AutoCloseable {
     NodeId to = request.callee;
     List<NodeId> suspects =
         NodeId.ALL.stream()
-            .filter(
-                from ->
-                    !network.isFaultFree(from, to)
-                        || !network.isFaultFree(to, from)
-                        || network.refuses(from, to))
+            .filter(from ->
+                !network.isFaultFree(from, to)
+                    || !network.isFaultFree(to, from)
+                    || network.refuses(from, to))
             .toList();
     if (suspects.isEmpty() || network.refuses(to, to)) {
       return Optional.empty();
     }
     return SocketOwners.callerOf(request.socket)
-        .flatMap(
-            socket ->
-                suspects.stream()
-                    .filter(
-                        from ->
-                            pids.apply(from)
-                                .filter(pid -> SocketOwners.owns(pid, socket))
-                                .isPresent())
-                    .findFirst())
+        .flatMap(socket ->
+            suspects.stream()
+                .filter(from ->
+                    pids.apply(from).filter(pid -> SocketOwners.owns(pid, socket)).isPresent())
+                .findFirst())
         .or(() -> guessProber(request, suspects));
   }
 

@@ -67,13 +67,12 @@ final class ProcessThrottle {
     }
     Thread.ofVirtual()
         .name("etcd-throttle")
-        .start(
-            () -> {
-              while (!end.isDone()) {
-                round.accept(end);
-              }
-              first.cancel(false);
-            });
+        .start(() -> {
+          while (!end.isDone()) {
+            round.accept(end);
+          }
+          first.cancel(false);
+        });
     return end;
   }
 

@@ -81,11 +81,10 @@ record Scrape(
   double worstPercentile(Predicate<String> isChosen, Scrape before) {
     return histograms.entrySet().stream()
         .filter(each -> isChosen.test(each.getKey()))
-        .mapToDouble(
-            each ->
-                percentile(
-                    each.getValue(),
-                    before.histograms.getOrDefault(each.getKey(), Collections.emptyNavigableMap())))
+        .mapToDouble(each ->
+            percentile(
+                each.getValue(),
+                before.histograms.getOrDefault(each.getKey(), Collections.emptyNavigableMap())))
         .max()
         .orElse(0);
   }

@@ -58,9 +58,8 @@ final class StoreCorruptor {
       Polling.pause(2 * RETRY_MS);
       String after = read(member).value();
       if (!after.equals(before.value())) {
-        running.forEach(
-            each ->
-                outputs.onValueRead(each.node, KEY, each.equals(member) ? after : before.value()));
+        running.forEach(each ->
+            outputs.onValueRead(each.node, KEY, each.equals(member) ? after : before.value()));
         return new StateCorruptor.Change(KEY, before.value(), after, 0);
       }
     }

@@ -164,19 +164,18 @@ final class WrittenKeys {
 
   /** Takes the values that the new history starts with. Another client may have been faster. */
   synchronized void resume(Map<String, Versioned> found) {
-    found.forEach(
-        (name, entry) -> {
-          Key key = keys.get(name);
-          if (key != null) {
-            Map.Entry<Long, Long> last = key.beforeRestart;
-            key.beforeRestart = null;
-            if (last != null && last.getKey() < entry.version()) {
-              key.remember(last.getKey(), last.getValue());
-              compare(name, entry.version(), entry);
-            }
-            key.remember(entry.version(), hash(entry.value()));
-          }
-        });
+    found.forEach((name, entry) -> {
+      Key key = keys.get(name);
+      if (key != null) {
+        Map.Entry<Long, Long> last = key.beforeRestart;
+        key.beforeRestart = null;
+        if (last != null && last.getKey() < entry.version()) {
+          key.remember(last.getKey(), last.getValue());
+          compare(name, entry.version(), entry);
+        }
+        key.remember(entry.version(), hash(entry.value()));
+      }
+    });
   }
 
   /** What other clients have done since the last call. */

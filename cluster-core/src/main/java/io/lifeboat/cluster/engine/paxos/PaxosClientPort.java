@@ -25,11 +25,10 @@ public record PaxosClientPort(PeerMessaging peers) implements CommandPort {
   private CompletableFuture<byte[]> send(NodeId to, String type, Decree request) {
     return peers
         .request(to, type, PaxosCodec.write(request))
-        .thenCompose(
-            answer ->
-                ClientResponse.hasResult(answer)
-                        && !KeyValueCodec.isRefusal(ClientResponse.content(answer))
-                    ? CompletableFuture.completedFuture(ClientResponse.content(answer))
-                    : CompletableFuture.failedFuture(new RetryLaterException()));
+        .thenCompose(answer ->
+            ClientResponse.hasResult(answer)
+                    && !KeyValueCodec.isRefusal(ClientResponse.content(answer))
+                ? CompletableFuture.completedFuture(ClientResponse.content(answer))
+                : CompletableFuture.failedFuture(new RetryLaterException()));
   }
 }

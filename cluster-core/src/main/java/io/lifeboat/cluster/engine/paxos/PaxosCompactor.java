@@ -59,11 +59,10 @@ final class PaxosCompactor {
     PaxosDisk.Replacement file = disk.startReplacement();
     Runnable write =
         () -> {
-          records.replaceAll(
-              each ->
-                  each instanceof DiskRecord.Checkpoint empty
-                      ? new DiskRecord.Checkpoint(empty.slot(), state.get())
-                      : each);
+          records.replaceAll(each ->
+              each instanceof DiskRecord.Checkpoint empty
+                  ? new DiskRecord.Checkpoint(empty.slot(), state.get())
+                  : each);
           try {
             file.write(records);
           } catch (IOException e) {

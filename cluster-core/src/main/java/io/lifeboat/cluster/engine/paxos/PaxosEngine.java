@@ -62,11 +62,10 @@ public final class PaxosEngine implements EmbeddedEngine {
                   };
               default -> null;
             })
-        .or(
-            () ->
-                Faults.findMissing(
-                    command,
-                    needed -> needed == FaultCapability.TERMS ? Explanation.PAXOS_NO_TERMS : null))
+        .or(() ->
+            Faults.findMissing(
+                command,
+                needed -> needed == FaultCapability.TERMS ? Explanation.PAXOS_NO_TERMS : null))
         .or(() -> EmbeddedEngine.super.refusalReason(command));
   }
 

@@ -163,24 +163,20 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
         PaxosMessageClassifier.READ, (from, bytes) -> onClientRequest(bytes, clients::onRead));
     long stored = node.lastSlot();
     LocalReads.handlers(probe, () -> node.role() != Role.PROMOTABLE && node.decidedSlot() >= stored)
-        .forEach(
-            (type, answer) ->
-                peers.registerRequestHandler(
-                    type,
-                    (from, key) -> {
-                      CompletableFuture<byte[]> result = new CompletableFuture<>();
-                      enqueue(() -> result.complete(answer.apply(key)));
-                      return result;
-                    }));
-    run(
-        () -> {
-          facts.offer(
-              self.value(),
-              cause,
-              new Fact.NodeStarted(self, node.ballot().number(), node.lastSlot()));
-          executeStep();
-          monitor.sample();
-        });
+        .forEach((type, answer) ->
+            peers.registerRequestHandler(
+                type,
+                (from, key) -> {
+                  CompletableFuture<byte[]> result = new CompletableFuture<>();
+                  enqueue(() -> result.complete(answer.apply(key)));
+                  return result;
+                }));
+    run(() -> {
+      facts.offer(
+          self.value(), cause, new Fact.NodeStarted(self, node.ballot().number(), node.lastSlot()));
+      executeStep();
+      monitor.sample();
+    });
     // A fixed delay, so that a pause of the machine does not count as silence of the leader.
     thread.scheduleWithFixedDelay(
         () -> runIfAlive(this::tick), tickMicros, tickMicros, TimeUnit.MICROSECONDS);
@@ -235,11 +231,10 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
 
   private void planDrain() {
     if (isWorkPlanned.compareAndSet(false, true)) {
-      run(
-          () -> {
-            isWorkPlanned.set(false);
-            drainInbox();
-          });
+      run(() -> {
+        isWorkPlanned.set(false);
+        drainInbox();
+      });
     }
   }
 
@@ -415,11 +410,10 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   private CompletableFuture<byte[]> onHeartbeat(NodeId from, byte[] bytes) {
     PaxosMessage message = PaxosCodec.readMessage(bytes);
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    enqueue(
-        () -> {
-          heartbeats.computeIfAbsent(from, each -> new ArrayDeque<>()).addLast(answer);
-          receive(from, message);
-        });
+    enqueue(() -> {
+      heartbeats.computeIfAbsent(from, each -> new ArrayDeque<>()).addLast(answer);
+      receive(from, message);
+    });
     return answer;
   }
 
@@ -471,15 +465,14 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   /** Runs a request on the node's thread. Without an answer in time its result is not known. */
   private <T> CompletableFuture<T> request(Consumer<CompletableFuture<T>> task) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    run(
-        () -> {
-          try {
-            task.accept(answer);
-          } catch (RuntimeException e) {
-            answer.completeExceptionally(e);
-          }
-          executeStep();
-        });
+    run(() -> {
+      try {
+        task.accept(answer);
+      } catch (RuntimeException e) {
+        answer.completeExceptionally(e);
+      }
+      executeStep();
+    });
     return answer.orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS);
   }
 
@@ -496,12 +489,11 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
   /** Paxos needs no handover: any node can lead with a higher ballot. */
   @Override
   public CompletableFuture<?> acquireLeadership() {
-    return this.<Void>request(
-        answer -> {
-          requireVoter();
-          takingOver = answer;
-          node.forceCampaign();
-        });
+    return this.<Void>request(answer -> {
+      requireVoter();
+      takingOver = answer;
+      node.forceCampaign();
+    });
   }
 
   private void requireVoter() {
@@ -524,37 +516,33 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
 
   @Override
   public CompletableFuture<Void> stepDown() {
-    return request(
-        answer -> {
-          if (node.role() != Role.LEADER) {
-            throw new RefusedByNodeException(Explanation.NOT_LEADER.of(self));
-          }
-          node.stepDown();
-          answer.complete(null);
-        });
+    return request(answer -> {
+      if (node.role() != Role.LEADER) {
+        throw new RefusedByNodeException(Explanation.NOT_LEADER.of(self));
+      }
+      node.stepDown();
+      answer.complete(null);
+    });
   }
 
   @Override
   public CompletableFuture<Void> startElection() {
-    return request(
-        answer -> {
-          if (node.role() == Role.LEADER) {
-            throw new RefusedByNodeException(Explanation.IS_LEADER.of(self));
-          }
-          requireVoter();
-          node.forceCampaign();
-          answer.complete(null);
-        });
+    return request(answer -> {
+      if (node.role() == Role.LEADER) {
+        throw new RefusedByNodeException(Explanation.IS_LEADER.of(self));
+      }
+      requireVoter();
+      node.forceCampaign();
+      answer.complete(null);
+    });
   }
 
   @Override
   public CompletableFuture<Void> copyStateOf(NodeId donor) {
     CompletableFuture<Void> copied = new CompletableFuture<>();
     var _ =
-        whenEnded.thenRun(
-            () ->
-                copied.completeExceptionally(
-                    new ExplainedIOException(Explanation.PROCESS_ENDED.of())));
+        whenEnded.thenRun(() ->
+            copied.completeExceptionally(new ExplainedIOException(Explanation.PROCESS_ENDED.of())));
     return this.<Void>request(
             started -> {
               transfers.copyFrom(donor, copied);
@@ -598,16 +586,15 @@ public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProces
     unfreeze();
     var _ = diskMonitor.setDelay(0);
     CompletableFuture<Void> closed = new CompletableFuture<>();
-    thread.execute(
-        () -> {
-          try (disk) {
-            compactor.abandon();
-          } catch (IOException e) {
-            LOG.warn("The file of {} could not be closed", self, e);
-          } finally {
-            closed.complete(null);
-          }
-        });
+    thread.execute(() -> {
+      try (disk) {
+        compactor.abandon();
+      } catch (IOException e) {
+        LOG.warn("The file of {} could not be closed", self, e);
+      } finally {
+        closed.complete(null);
+      }
+    });
     thread.shutdown();
     return closed;
   }

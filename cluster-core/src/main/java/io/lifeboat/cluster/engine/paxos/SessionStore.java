@@ -92,17 +92,16 @@ final class SessionStore {
   private static Bytes encode(Map<Long, LastCommand> sessions, KeyValueCodec.Body snapshot) {
     int snapshotBytes = KeyValueCodec.sizeOf(snapshot);
     return Bytes.of(
-        KeyValueCodec.writeLarge(
-            out -> {
-              out.writeInt(sessions.size());
-              for (Map.Entry<Long, LastCommand> each : sessions.entrySet()) {
-                out.writeLong(each.getKey());
-                out.writeLong(each.getValue().number());
-                each.getValue().answer().writeTo(out);
-              }
-              out.writeInt(snapshotBytes);
-              snapshot.write(out);
-            }));
+        KeyValueCodec.writeLarge(out -> {
+          out.writeInt(sessions.size());
+          for (Map.Entry<Long, LastCommand> each : sessions.entrySet()) {
+            out.writeLong(each.getKey());
+            out.writeLong(each.getValue().number());
+            each.getValue().answer().writeTo(out);
+          }
+          out.writeInt(snapshotBytes);
+          snapshot.write(out);
+        }));
   }
 
   void restore(Bytes state) {

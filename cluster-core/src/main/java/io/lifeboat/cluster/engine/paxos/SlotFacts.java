@@ -76,16 +76,14 @@ final class SlotFacts {
     List<SlotRow> promises = new ArrayList<>();
     // Acceptors do not report slots that the proposer knows to be decided.
     won.promises()
-        .forEach(
-            (node, promise) ->
-                promises.add(
-                    SlotRow.of(
-                        node,
-                        first,
-                        last,
-                        slot ->
-                            state(
-                                Math.max(won.known(), promise.decided()), promise.votes(), slot))));
+        .forEach((node, promise) ->
+            promises.add(
+                SlotRow.of(
+                    node,
+                    first,
+                    last,
+                    slot ->
+                        state(Math.max(won.known(), promise.decided()), promise.votes(), slot))));
     long filled = won.proposals().values().stream().filter(Decree::isNoOp).count();
     return new Fact.SlotsTakenOver(
         self,

@@ -71,15 +71,14 @@ final class StateDonor {
     var _ =
         capture
             .get()
-            .whenComplete(
-                (state, error) -> {
-                  if (error != null) {
-                    LOG.warn("{} does not get the state: {}", to, Futures.unwrap(error).toString());
-                  } else if (transfer.equals(transfers.get(to))) {
-                    transfer.state = state;
-                    sendPart(to, transfer);
-                  }
-                });
+            .whenComplete((state, error) -> {
+              if (error != null) {
+                LOG.warn("{} does not get the state: {}", to, Futures.unwrap(error).toString());
+              } else if (transfer.equals(transfers.get(to))) {
+                transfer.state = state;
+                sendPart(to, transfer);
+              }
+            });
   }
 
   private void sendPart(NodeId to, Transfer transfer) {

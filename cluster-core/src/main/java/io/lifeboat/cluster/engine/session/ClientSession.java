@@ -200,21 +200,19 @@ final class ClientSession {
             .build();
     pool.protocol
         .openSession(ClusterNetwork.memberId(asked.to), open)
-        .whenComplete(
-            (response, error) ->
-                pool.run(
-                    () -> {
-                      repeat.cancel(false);
-                      unansweredOpenings--;
-                      if (error == null && response.status() == RaftResponse.Status.OK) {
-                        if (asked.equals(opening)) {
-                          opening = null;
-                        }
-                        onSessionOpened(response.session());
-                      } else {
-                        openAgain(asked);
-                      }
-                    }));
+        .whenComplete((response, error) ->
+            pool.run(() -> {
+              repeat.cancel(false);
+              unansweredOpenings--;
+              if (error == null && response.status() == RaftResponse.Status.OK) {
+                if (asked.equals(opening)) {
+                  opening = null;
+                }
+                onSessionOpened(response.session());
+              } else {
+                openAgain(asked);
+              }
+            }));
   }
 
   private void openAgain(PendingOpen failed) {
@@ -258,12 +256,11 @@ final class ClientSession {
     pool.protocol
         .closeSession(
             ClusterNetwork.memberId(to), CloseSessionRequest.builder().withSession(unused).build())
-        .whenComplete(
-            (response, error) -> {
-              if (error != null) {
-                LOG.debug("The unused session {} may end by its time-out only", unused, error);
-              }
-            });
+        .whenComplete((response, error) -> {
+          if (error != null) {
+            LOG.debug("The unused session {} may end by its time-out only", unused, error);
+          }
+        });
   }
 
   private void execute(SessionPool.Request current, NodeId to, long term, long mine) {
@@ -292,14 +289,12 @@ final class ClientSession {
                   .build());
     }
     long inSession = session;
-    answer.whenComplete(
-        (response, error) ->
-            pool.run(
-                () -> {
-                  if (request == current && session == inSession) {
-                    onResponse(current, response, error, to, term, mine);
-                  }
-                }));
+    answer.whenComplete((response, error) ->
+        pool.run(() -> {
+          if (request == current && session == inSession) {
+            onResponse(current, response, error, to, term, mine);
+          }
+        }));
   }
 
   private void onResponse(

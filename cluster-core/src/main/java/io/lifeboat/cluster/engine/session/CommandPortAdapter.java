@@ -87,22 +87,21 @@ record CommandPortAdapter(CommandPort port) implements RaftClientProtocol {
   private static <T extends OperationResponse> CompletableFuture<T> respond(
       CompletableFuture<byte[]> answer,
       Supplier<? extends OperationResponse.Builder<?, T>> response) {
-    return answer.handle(
-        (result, error) -> {
-          OperationResponse.Builder<?, T> builder = response.get();
-          if (error == null) {
-            builder.withStatus(RaftResponse.Status.OK);
-            builder.withResult(result);
-            return builder.build();
-          }
-          Throwable cause = Futures.unwrap(error);
-          if (cause instanceof CommandPort.RetryLaterException) {
-            builder.withStatus(RaftResponse.Status.ERROR);
-            builder.withError(new RaftError(RaftError.Type.NO_LEADER, cause.getMessage()));
-            return builder.build();
-          }
-          throw new CompletionException(cause);
-        });
+    return answer.handle((result, error) -> {
+      OperationResponse.Builder<?, T> builder = response.get();
+      if (error == null) {
+        builder.withStatus(RaftResponse.Status.OK);
+        builder.withResult(result);
+        return builder.build();
+      }
+      Throwable cause = Futures.unwrap(error);
+      if (cause instanceof CommandPort.RetryLaterException) {
+        builder.withStatus(RaftResponse.Status.ERROR);
+        builder.withError(new RaftError(RaftError.Type.NO_LEADER, cause.getMessage()));
+        return builder.build();
+      }
+      throw new CompletionException(cause);
+    });
   }
 
   @Override

@@ -122,48 +122,44 @@ public final class SessionPool implements EngineClient {
 
   @Override
   public void onElected(NodeId node, long term) {
-    run(
-        () -> {
-          if (term > leaderTerm) {
-            leader = node;
-            leaderTerm = term;
-            readyNanos = null;
-            acknowledgedNanos = null;
-            slots.forEach(ClientSession::onLeaderChanged);
-          }
-        });
+    run(() -> {
+      if (term > leaderTerm) {
+        leader = node;
+        leaderTerm = term;
+        readyNanos = null;
+        acknowledgedNanos = null;
+        slots.forEach(ClientSession::onLeaderChanged);
+      }
+    });
   }
 
   @Override
   public void onReady(NodeId node, long term) {
-    run(
-        () -> {
-          if (term == leaderTerm) {
-            readyNanos = System.nanoTime();
-            for (long after : NUDGES_AFTER_READY_MS) {
-              thread.schedule(() -> resendStuckRequests(term), after, TimeUnit.MILLISECONDS);
-            }
-          }
-        });
+    run(() -> {
+      if (term == leaderTerm) {
+        readyNanos = System.nanoTime();
+        for (long after : NUDGES_AFTER_READY_MS) {
+          thread.schedule(() -> resendStuckRequests(term), after, TimeUnit.MILLISECONDS);
+        }
+      }
+    });
   }
 
   @Override
   public void onLeadershipLost(NodeId node, long term) {
-    run(
-        () -> {
-          if (term == leaderTerm && node.equals(leader)) {
-            leader = null;
-          }
-        });
+    run(() -> {
+      if (term == leaderTerm && node.equals(leader)) {
+        leader = null;
+      }
+    });
   }
 
   @Override
   public void abandonSessions() {
-    run(
-        () -> {
-          leader = null;
-          slots.forEach(ClientSession::abandon);
-        });
+    run(() -> {
+      leader = null;
+      slots.forEach(ClientSession::abandon);
+    });
   }
 
   /**
@@ -209,15 +205,14 @@ public final class SessionPool implements EngineClient {
             read instanceof Operation.Scan ? LocalReads.SCAN : LocalReads.READ,
             KeyValueCodec.encodeKey(read.key()),
             Duration.ofMillis(timeoutMs))
-        .handle(
-            (answer, error) -> {
-              if (error == null) {
-                return LocalReads.resultOf(answer, node);
-              }
-              return isRefusal(error)
-                  ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)
-                  : new OperationResult.NotKnown(Explanation.NO_ANSWER.of());
-            });
+        .handle((answer, error) -> {
+          if (error == null) {
+            return LocalReads.resultOf(answer, node);
+          }
+          return isRefusal(error)
+              ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)
+              : new OperationResult.NotKnown(Explanation.NO_ANSWER.of());
+        });
   }
 
   /**
@@ -349,16 +344,14 @@ public final class SessionPool implements EngineClient {
 
   @Override
   public void close() {
-    run(
-        () -> {
-          closed = true;
-          waiting
-              .drain()
-              .forEach(
-                  request ->
-                      request.complete(new OperationResult.Fail(OperationResult.Reason.CLOSED)));
-          slots.forEach(ClientSession::close);
-        });
+    run(() -> {
+      closed = true;
+      waiting
+          .drain()
+          .forEach(
+              request -> request.complete(new OperationResult.Fail(OperationResult.Reason.CLOSED)));
+      slots.forEach(ClientSession::close);
+    });
     thread.shutdown();
     endpoint.messaging().shutDown();
   }

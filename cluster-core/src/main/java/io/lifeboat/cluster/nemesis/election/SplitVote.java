@@ -56,16 +56,11 @@ public final class SplitVote extends Fault<NemesisCommand.SplitVote> {
     int processes = state.select(node -> state.node(node).hasProcess()).size();
     return rules
         .requireNodes(LEAST_NODES, Explanation.SPLIT_VOTE_NEEDS_THREE)
-        .or(
-            () ->
-                NodeRules.refuseIf(
-                    lacksLeader, FailReason.NO_LEADER, Explanation.NO_LEADER_TO_SPLIT))
-        .or(
-            () ->
-                NodeRules.refuseIf(
-                    processes < LEAST_NODES,
-                    FailReason.WRONG_STATE,
-                    Explanation.TWO_FOLLOWERS_NEEDED));
+        .or(() ->
+            NodeRules.refuseIf(lacksLeader, FailReason.NO_LEADER, Explanation.NO_LEADER_TO_SPLIT))
+        .or(() ->
+            NodeRules.refuseIf(
+                processes < LEAST_NODES, FailReason.WRONG_STATE, Explanation.TWO_FOLLOWERS_NEEDED));
   }
 
   @Override
@@ -159,9 +154,8 @@ public final class SplitVote extends Fault<NemesisCommand.SplitVote> {
       return byTerm.entrySet().stream()
           .filter(term -> term.getValue().size() > 1 && impact.lost() > 0)
           .findFirst()
-          .map(
-              term ->
-                  Explanation.CANDIDATES_TOGETHER.of(term.getValue(), term.getKey(), impact.lost()))
+          .map(term ->
+              Explanation.CANDIDATES_TOGETHER.of(term.getValue(), term.getKey(), impact.lost()))
           .orElse(null);
     }
   }

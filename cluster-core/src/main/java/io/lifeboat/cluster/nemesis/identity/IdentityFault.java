@@ -43,15 +43,14 @@ abstract class IdentityFault extends Fault<NemesisCommand.CauseHazard> {
     } catch (IOException e) {
       return Outcomes.notKnown(e);
     }
-    context.begin(
-        (fault, cause) -> {
-          try {
-            security.change(undo);
-            return CompletableFuture.completedFuture(null);
-          } catch (IOException e) {
-            return CompletableFuture.failedFuture(e);
-          }
-        });
+    context.begin((fault, cause) -> {
+      try {
+        security.change(undo);
+        return CompletableFuture.completedFuture(null);
+      } catch (IOException e) {
+        return CompletableFuture.failedFuture(e);
+      }
+    });
     context.markVerified(evidence);
     return Outcomes.ok();
   }

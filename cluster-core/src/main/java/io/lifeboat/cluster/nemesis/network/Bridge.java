@@ -36,12 +36,11 @@ public final class Bridge extends Fault<NemesisCommand.BridgeNodes> {
     List<NodeId> nodes = List.copyOf(rules.state().presentNodes());
     return rules
         .requireKnown(command.bridge())
-        .or(
-            () ->
-                NodeRules.refuseIf(
-                    LinkShapes.bridge(nodes, command.bridge()).isEmpty(),
-                    FailReason.BAD_ARGUMENT,
-                    Explanation.BRIDGE_NEEDS_THREE));
+        .or(() ->
+            NodeRules.refuseIf(
+                LinkShapes.bridge(nodes, command.bridge()).isEmpty(),
+                FailReason.BAD_ARGUMENT,
+                Explanation.BRIDGE_NEEDS_THREE));
   }
 
   @Override

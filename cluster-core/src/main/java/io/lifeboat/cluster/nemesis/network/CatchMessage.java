@@ -42,10 +42,8 @@ public final class CatchMessage extends Fault<NemesisCommand.CatchMessage> {
         command.action() == MessageAction.RELEASE || command.from().equals(command.to());
     return rules
         .requireEndpoints(Stream.of(command.from(), command.to()))
-        .or(
-            () ->
-                NodeRules.refuseIf(
-                    isImpossible, FailReason.BAD_ARGUMENT, Explanation.MESSAGE_ACTIONS));
+        .or(() ->
+            NodeRules.refuseIf(isImpossible, FailReason.BAD_ARGUMENT, Explanation.MESSAGE_ACTIONS));
   }
 
   @Override
@@ -70,14 +68,13 @@ public final class CatchMessage extends Fault<NemesisCommand.CatchMessage> {
   private static void onIntercepted(
       FaultContext context, InFlightMessage message, MessageAction action) {
     context.cluster.publish(new Fact.MessageActedOn(message, action), context.id);
-    context.run(
-        () -> {
-          context.markVerified(describeAction(message, action));
-          if (action != MessageAction.HOLD) {
-            context.cluster.network.removeInterceptor(context.faultId());
-            context.faults.markCompleted(context.faultId(), null, context.id);
-          }
-        });
+    context.run(() -> {
+      context.markVerified(describeAction(message, action));
+      if (action != MessageAction.HOLD) {
+        context.cluster.network.removeInterceptor(context.faultId());
+        context.faults.markCompleted(context.faultId(), null, context.id);
+      }
+    });
   }
 
   static Phrase describeAction(InFlightMessage message, MessageAction action) {

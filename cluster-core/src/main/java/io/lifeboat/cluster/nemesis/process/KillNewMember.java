@@ -27,10 +27,9 @@ public final class KillNewMember extends Fault<NemesisCommand.KillNewMember> {
   @Override
   public CompletableFuture<Outcome> inject(
       FaultContext context, NemesisCommand.KillNewMember command) {
-    context.onNextVoter(
-        voter -> {
-          var _ = context.inject(new NemesisCommand.KillNode(voter.node(), command.durationMs()));
-        });
+    context.onNextVoter(voter -> {
+      var _ = context.inject(new NemesisCommand.KillNode(voter.node(), command.durationMs()));
+    });
     return Outcomes.ok();
   }
 }

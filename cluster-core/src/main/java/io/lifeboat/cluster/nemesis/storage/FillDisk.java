@@ -71,13 +71,12 @@ public final class FillDisk extends Fault<NemesisCommand.CauseHazard> implements
       return new ProcessBuilder("prlimit", "--fsize=0", "--pid=" + ProcessHandle.current().pid())
           .start()
           .onExit()
-          .thenApply(
-              ended -> {
-                if (ended.exitValue() != 0) {
-                  throw refused;
-                }
-                return 0L;
-              });
+          .thenApply(ended -> {
+            if (ended.exitValue() != 0) {
+              throw refused;
+            }
+            return 0L;
+          });
     } catch (IOException e) {
       return CompletableFuture.failedFuture(refused.initCause(e));
     }

@@ -88,11 +88,10 @@ public final class SmallQuota extends Fault<NemesisCommand.CauseHazard> {
             .parts
             .processes()
             .restart(cause, handle, 0)
-            .whenComplete(
-                (outcome, error) ->
-                    context.cluster.schedule(
-                        outcome instanceof Outcome.Ok ? 0 : RETRY_MS,
-                        () -> restoreQuota(cause, reverted)));
+            .whenComplete((outcome, error) ->
+                context.cluster.schedule(
+                    outcome instanceof Outcome.Ok ? 0 : RETRY_MS,
+                    () -> restoreQuota(cause, reverted)));
       } else {
         context.external().disarmSpaceAlarm();
         reverted.complete(null);

@@ -92,11 +92,10 @@ public final class WipeDisk extends Fault<NemesisCommand.WipeDisk> {
           .parts
           .processes()
           .start(wiped, cause)
-          .exceptionallyCompose(
-              error ->
-                  wiped.isQuarantined()
-                      ? CompletableFuture.completedFuture(null)
-                      : CompletableFuture.failedFuture(error));
+          .exceptionallyCompose(error ->
+              wiped.isQuarantined()
+                  ? CompletableFuture.completedFuture(null)
+                  : CompletableFuture.failedFuture(error));
     }
 
     @Override

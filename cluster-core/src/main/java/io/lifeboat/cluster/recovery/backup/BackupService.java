@@ -97,12 +97,11 @@ public final class BackupService {
     }
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     try {
-      thread.execute(
-          () -> {
-            Outcome outcome = runTask(work);
-            busy.set(false);
-            result.complete(outcome);
-          });
+      thread.execute(() -> {
+        Outcome outcome = runTask(work);
+        busy.set(false);
+        result.complete(outcome);
+      });
     } catch (RejectedExecutionException e) {
       result.complete(new Outcome.Fail(FailReason.CLOSED, Explanation.CLUSTER_CLOSING.of()));
     }
@@ -153,14 +152,13 @@ public final class BackupService {
         context.leader().map(NodeHandle::process).map(process -> process.probe().stagedRestore());
     boolean due = staged.isPresent() && (staged.get() != 0 || restoration.isCommitInDoubt());
     if (due && !busy.get() && cleaning.compareAndSet(false, true)) {
-      thread.execute(
-          () -> {
-            try {
-              restoration.cleanUp(staged.get());
-            } finally {
-              cleaning.set(false);
-            }
-          });
+      thread.execute(() -> {
+        try {
+          restoration.cleanUp(staged.get());
+        } finally {
+          cleaning.set(false);
+        }
+      });
     }
   }
 
@@ -335,14 +333,12 @@ public final class BackupService {
   public CompletableFuture<Outcome> verify(CommandId id, String name) {
     return catalog
         .find(name)
-        .map(
-            backup ->
-                submit(
-                    () -> {
-                      BackupInfo info = verifyAndReport(backup, id);
-                      return new Outcome.Ok(
-                          Explanation.BACKUP_SOUND.of(info.name(), info.keys(), info.index()));
-                    }))
+        .map(backup ->
+            submit(() -> {
+              BackupInfo info = verifyAndReport(backup, id);
+              return new Outcome.Ok(
+                  Explanation.BACKUP_SOUND.of(info.name(), info.keys(), info.index()));
+            }))
         .orElseGet(() -> catalog.rejectUnknownBackup(name));
   }
 

@@ -129,12 +129,11 @@ final class RestoreCoordinator {
     List<KeyValueEntry> entries = new ArrayList<>();
     long room = roomBytes.getAsLong();
     AtomicLong bytes = new AtomicLong();
-    backup.read(
-        each -> {
-          if (bytes.addAndGet(StoreQuota.sizeOf(each.key(), each.entry().value())) <= room) {
-            entries.add(each);
-          }
-        });
+    backup.read(each -> {
+      if (bytes.addAndGet(StoreQuota.sizeOf(each.key(), each.entry().value())) <= room) {
+        entries.add(each);
+      }
+    });
     if (bytes.get() > room) {
       return new Outcome.Fail(
           FailReason.UNSAFE,

@@ -119,9 +119,8 @@ public final class AutoRepair {
     repairs.forgetSettledVerdicts();
     backoffs
         .keySet()
-        .removeIf(
-            node ->
-                context.find(node).filter(this::needsRepair).isEmpty() && !isRepairInProgress());
+        .removeIf(node ->
+            context.find(node).filter(this::needsRepair).isEmpty() && !isRepairInProgress());
 
     preconditions.tick(node -> isDue(context.nodeHandle(node)));
     startNext();
@@ -197,11 +196,10 @@ public final class AutoRepair {
     }
     return processes
         .stop(id, handle)
-        .thenCompose(
-            stopped ->
-                stopped instanceof Outcome.Ok
-                    ? context.call(() -> quarantineAndRepair(id, handle))
-                    : CompletableFuture.completedFuture(stopped));
+        .thenCompose(stopped ->
+            stopped instanceof Outcome.Ok
+                ? context.call(() -> quarantineAndRepair(id, handle))
+                : CompletableFuture.completedFuture(stopped));
   }
 
   /** The cluster may change while its states are compared, so the conditions are checked again. */
@@ -210,11 +208,10 @@ public final class AutoRepair {
     context.whenDone(
         guard
             .settle()
-            .thenCompose(
-                settled ->
-                    repairs.underWay() == null && mayStart(handle)
-                        ? repair(new CommandId("repair-" + ++repairCount), handle)
-                        : Outcomes.ok()),
+            .thenCompose(settled ->
+                repairs.underWay() == null && mayStart(handle)
+                    ? repair(new CommandId("repair-" + ++repairCount), handle)
+                    : Outcomes.ok()),
         (outcome, error) -> {
           repairing = false;
           if (!(outcome instanceof Outcome.Ok)) {
@@ -246,13 +243,11 @@ public final class AutoRepair {
     }
     return repairs
         .repairRecords(id, handle)
-        .thenCompose(
-            outcome ->
-                context.call(
-                    () ->
-                        outcome instanceof Outcome.Ok
-                            ? processes.startManually(id, handle)
-                            : repairs.startRebuild(id, handle)));
+        .thenCompose(outcome ->
+            context.call(() ->
+                outcome instanceof Outcome.Ok
+                    ? processes.startManually(id, handle)
+                    : repairs.startRebuild(id, handle)));
   }
 
   private void backOff(NodeId node) {

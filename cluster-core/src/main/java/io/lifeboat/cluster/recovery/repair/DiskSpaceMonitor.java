@@ -164,14 +164,12 @@ public final class DiskSpaceMonitor {
       NodeHandle handle = context.nodeHandle(node);
       return processes
           .restart(id, handle, 0)
-          .whenComplete(
-              (outcome, error) ->
-                  context.run(
-                      () -> {
-                        if (handle.isQuarantined()) {
-                          autoRepair.onFullDiskDamage(node);
-                        }
-                      }));
+          .whenComplete((outcome, error) ->
+              context.run(() -> {
+                if (handle.isQuarantined()) {
+                  autoRepair.onFullDiskDamage(node);
+                }
+              }));
     }
   }
 

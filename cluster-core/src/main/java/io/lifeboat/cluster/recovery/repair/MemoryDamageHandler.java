@@ -57,11 +57,10 @@ public final class MemoryDamageHandler {
     this.damaged = damaged;
     this.repairs = repairs;
     this.autoRepair = autoRepair;
-    processes.onOpened(
-        (handle, process) ->
-            process
-                .probe()
-                .onCorruption(change -> context.run(() -> onDamageFound(handle, process, change))));
+    processes.onOpened((handle, process) ->
+        process
+            .probe()
+            .onCorruption(change -> context.run(() -> onDamageFound(handle, process, change))));
   }
 
   private void onDamageFound(NodeHandle handle, NodeProcess process, ChangedEntry change) {
@@ -102,17 +101,16 @@ public final class MemoryDamageHandler {
     context.leader().filter(autoRepair::shouldHandOver).ifPresent(this::replaceWrongLeader);
     known
         .entrySet()
-        .removeIf(
-            each -> {
-              NodeHandle handle = context.find(each.getKey()).orElse(null);
-              NodeProcess process = each.getValue().process;
-              if (handle != null && process.equals(handle.process())) {
-                transferLeadership(handle, process);
-                return false;
-              }
-              repairs.onNodeRestarted(each.getKey());
-              return true;
-            });
+        .removeIf(each -> {
+          NodeHandle handle = context.find(each.getKey()).orElse(null);
+          NodeProcess process = each.getValue().process;
+          if (handle != null && process.equals(handle.process())) {
+            transferLeadership(handle, process);
+            return false;
+          }
+          repairs.onNodeRestarted(each.getKey());
+          return true;
+        });
   }
 
   /**
@@ -132,19 +130,17 @@ public final class MemoryDamageHandler {
     handingOver =
         processes
             .transferLeadership(null, handle, process)
-            .handle(
-                (over, error) -> {
-                  if (error != null) {
-                    LOG.debug("{} could not hand over; it steps down", handle.node(), error);
-                    return process.stepDown();
-                  }
-                  return CompletableFuture.<Void>completedFuture(null);
-                })
+            .handle((over, error) -> {
+              if (error != null) {
+                LOG.debug("{} could not hand over; it steps down", handle.node(), error);
+                return process.stepDown();
+              }
+              return CompletableFuture.<Void>completedFuture(null);
+            })
             .thenCompose(ended -> ended)
-            .exceptionally(
-                notLeading -> {
-                  LOG.debug("{} does not lead, or is tried again", handle.node(), notLeading);
-                  return null;
-                });
+            .exceptionally(notLeading -> {
+              LOG.debug("{} does not lead, or is tried again", handle.node(), notLeading);
+              return null;
+            });
   }
 }

@@ -228,15 +228,14 @@ public record QuorumRecovery(
     return processes
         .start(survivor, id)
         .thenCompose(started -> awaitService(survivor, recovery.lastIndex(), limitMs))
-        .handle(
-            (serves, error) -> {
-              if (error != null) {
-                return Outcomes.ofStartFailure(error);
-              }
-              return serves
-                  ? new Outcome.Ok(done)
-                  : new Outcome.Info(Explanation.RECOVERED_NOT_SERVING.of(done));
-            });
+        .handle((serves, error) -> {
+          if (error != null) {
+            return Outcomes.ofStartFailure(error);
+          }
+          return serves
+              ? new Outcome.Ok(done)
+              : new Outcome.Info(Explanation.RECOVERED_NOT_SERVING.of(done));
+        });
   }
 
   /** Whether the survivor applies a new entry and answers a read, unless the client is cut off. */
@@ -246,11 +245,10 @@ public record QuorumRecovery(
         () -> survivor.process() != null && survivor.report().appliedIndex() > lastIndex;
     return context
         .waitUntil(() -> survivor.process() == null || applies.getAsBoolean(), limitMs)
-        .thenCompose(
-            over ->
-                applies.getAsBoolean()
-                    ? answersRead(survivor)
-                    : CompletableFuture.completedFuture(false));
+        .thenCompose(over ->
+            applies.getAsBoolean()
+                ? answersRead(survivor)
+                : CompletableFuture.completedFuture(false));
   }
 
   private CompletableFuture<Boolean> answersRead(NodeHandle survivor) {

@@ -48,11 +48,10 @@ final class RepairPreconditions {
     waits.keySet().removeIf(isDue.negate());
     context
         .leader()
-        .ifPresent(
-            leader -> {
-              commitIndices.removeFirst();
-              commitIndices.addLast(leader.report().commitIndex());
-            });
+        .ifPresent(leader -> {
+          commitIndices.removeFirst();
+          commitIndices.addLast(leader.report().commitIndex());
+        });
   }
 
   /** Why not even an operator may replace this node's copy. */

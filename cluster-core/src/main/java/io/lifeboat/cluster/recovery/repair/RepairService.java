@@ -204,11 +204,10 @@ public final class RepairService {
     CompletableFuture<Outcome> rebuilt =
         membership
             .remove(id, handle.node(), () -> joinAsNewMember(id, handle, found, true))
-            .thenCompose(
-                removed ->
-                    removed instanceof Outcome.Ok
-                        ? joinAsNewMember(id, handle, found, false)
-                        : CompletableFuture.completedFuture(removed));
+            .thenCompose(removed ->
+                removed instanceof Outcome.Ok
+                    ? joinAsNewMember(id, handle, found, false)
+                    : CompletableFuture.completedFuture(removed));
     return trackRepair(id, handle, RepairKind.REBUILD, rebuilt, found);
   }
 
@@ -217,13 +216,12 @@ public final class RepairService {
     CompletableFuture<Phrase> written = new CompletableFuture<>();
     var copy = new StateCopyRebuild(context, processes, this::forgetDamage, written::complete);
     return trackRepair(id, handle, RepairKind.REBUILD, copy.rebuild(id, handle), found)
-        .thenApply(
-            outcome -> {
-              if (!(outcome instanceof Outcome.Ok) && written.isDone()) {
-                completeOnceVoting(id, handle, written.join(), found);
-              }
-              return outcome;
-            });
+        .thenApply(outcome -> {
+          if (!(outcome instanceof Outcome.Ok) && written.isDone()) {
+            completeOnceVoting(id, handle, written.join(), found);
+          }
+          return outcome;
+        });
   }
 
   private void completeOnceVoting(
@@ -261,17 +259,15 @@ public final class RepairService {
     Runnable reportLate =
         () -> publishPhase(handle, RepairKind.REBUILD, RepairPhase.COMPLETED, joined, id, found);
     return context
-        .call(
-            () -> {
-              forgetDamage(handle.node());
-              return rejoining.start();
-            })
-        .whenComplete(
-            (outcome, error) -> {
-              if (isLate || !(outcome instanceof Outcome.Ok)) {
-                rejoining.whenJoined().thenRunAsync(reportLate, context::run);
-              }
-            });
+        .call(() -> {
+          forgetDamage(handle.node());
+          return rejoining.start();
+        })
+        .whenComplete((outcome, error) -> {
+          if (isLate || !(outcome instanceof Outcome.Ok)) {
+            rejoining.whenJoined().thenRunAsync(reportLate, context::run);
+          }
+        });
   }
 
   // Records
@@ -303,23 +299,21 @@ public final class RepairService {
     int members = context.members().size();
     return scanner
         .scan(handle, ScanOccasion.ON_DEMAND, id)
-        .thenCompose(
-            scan ->
-                scan.verdict() == ScanVerdict.DAMAGED
-                    ? scanner.runOnScanThread(() -> repairFromPeers(handle, scan, peers, members))
-                    : CompletableFuture.completedFuture(
-                        new RecordRepairer.Result(0, null, Explanation.NO_DAMAGE.of())))
-        .thenCompose(
-            written -> {
-              Phrase refused = written.refused();
-              if (refused != null) {
-                return Outcomes.fail(FailReason.UNSAFE, Explanation.REBUILD_INSTEAD.of(refused));
-              }
-              context.effects.recordChange(id, Explanation.DID_WRITE_RECORDS, handle.node());
-              return context
-                  .call(() -> scanner.scan(handle, ScanOccasion.ON_DEMAND, id))
-                  .thenApply(scan -> liftQuarantine(id, handle, scan, written));
-            });
+        .thenCompose(scan ->
+            scan.verdict() == ScanVerdict.DAMAGED
+                ? scanner.runOnScanThread(() -> repairFromPeers(handle, scan, peers, members))
+                : CompletableFuture.completedFuture(
+                    new RecordRepairer.Result(0, null, Explanation.NO_DAMAGE.of())))
+        .thenCompose(written -> {
+          Phrase refused = written.refused();
+          if (refused != null) {
+            return Outcomes.fail(FailReason.UNSAFE, Explanation.REBUILD_INSTEAD.of(refused));
+          }
+          context.effects.recordChange(id, Explanation.DID_WRITE_RECORDS, handle.node());
+          return context
+              .call(() -> scanner.scan(handle, ScanOccasion.ON_DEMAND, id))
+              .thenApply(scan -> liftQuarantine(id, handle, scan, written));
+        });
   }
 
   private RecordRepairer.Result repairFromPeers(

@@ -66,14 +66,13 @@ public final class StateCopyGuard {
   }
 
   private void storeCopiedIndex(NodeId node, long index) {
-    context.run(
-        () -> {
-          try {
-            context.data.storeCopiedIndex(node, index);
-          } catch (IOException e) {
-            LOG.warn("The origin of the state of {} could not be stored: {}", node, e.toString());
-          }
-        });
+    context.run(() -> {
+      try {
+        context.data.storeCopiedIndex(node, index);
+      } catch (IOException e) {
+        LOG.warn("The origin of the state of {} could not be stored: {}", node, e.toString());
+      }
+    });
   }
 
   /** Call this a few times a second. It informs the nodes that copy their state by themselves. */
@@ -112,11 +111,10 @@ public final class StateCopyGuard {
     BooleanSupplier inDoubt = () -> arbiter.isInDoubt(node) || isContradicted(node);
     return awaitDigests(node, index)
         .thenCompose(reported -> compareIf(inDoubt.getAsBoolean()))
-        .thenCompose(
-            compared ->
-                inDoubt.getAsBoolean()
-                    ? CompletableFuture.failedFuture(new InDoubtException(node))
-                    : CompletableFuture.completedFuture(null));
+        .thenCompose(compared ->
+            inDoubt.getAsBoolean()
+                ? CompletableFuture.failedFuture(new InDoubtException(node))
+                : CompletableFuture.completedFuture(null));
   }
 
   /** Whether a node is in doubt, and the digests give no reason to compare again. */

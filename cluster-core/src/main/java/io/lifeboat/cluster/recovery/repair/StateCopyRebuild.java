@@ -115,13 +115,12 @@ record StateCopyRebuild(
     Phrase detail = Explanation.PAXOS_REJOINED.of();
     return processes
         .startManually(id, handle)
-        .whenComplete(
-            (started, error) -> {
-              // This also withdraws the order if the start has failed before the wipe.
-              if (handle.takeWipe() == null) {
-                onFileReplaced(id, handle, detail);
-              }
-            })
+        .whenComplete((started, error) -> {
+          // This also withdraws the order if the start has failed before the wipe.
+          if (handle.takeWipe() == null) {
+            onFileReplaced(id, handle, detail);
+          }
+        })
         .thenComposeAsync(started -> awaitVote(handle, started, detail), context::run);
   }
 
@@ -141,10 +140,9 @@ record StateCopyRebuild(
     return context
         .waitWhileCatchingUp(
             handle, () -> isActiveVoter(handle) || handle.process() == null, STALL_LIMIT_MS)
-        .thenApply(
-            over ->
-                isActiveVoter(handle)
-                    ? new Outcome.Ok(detail)
-                    : new Outcome.Info(Explanation.PAXOS_NOT_VOTING_YET.of(handle.node())));
+        .thenApply(over ->
+            isActiveVoter(handle)
+                ? new Outcome.Ok(detail)
+                : new Outcome.Info(Explanation.PAXOS_NOT_VOTING_YET.of(handle.node())));
   }
 }

@@ -30,13 +30,9 @@ public record MemberRules(ClusterState state, NodeRules nodes) {
   public Optional<Outcome.Fail> add(NodeId node) {
     return requireNoChange()
         .or(() -> refuseIf(node.isClient(), BAD_ARGUMENT, Explanation.CLIENT_IS_NO_MEMBER))
-        .or(
-            () ->
-                refuseIf(
-                    state.presentNodes().contains(node),
-                    WRONG_STATE,
-                    Explanation.ALREADY_MEMBER,
-                    node))
+        .or(() ->
+            refuseIf(
+                state.presentNodes().contains(node), WRONG_STATE, Explanation.ALREADY_MEMBER, node))
         .or(() -> requireQuorum(NO_LEADER, Explanation.CANNOT_ADD_WITHOUT_QUORUM))
         .or(() -> refuseIf(state.leader() == null, NO_LEADER, Explanation.NO_LEADER_TO_ADD, node));
   }
@@ -45,9 +41,8 @@ public record MemberRules(ClusterState state, NodeRules nodes) {
     return requireRemovable(node)
         .or(() -> requireViableWithout(node))
         .or(() -> requireOtherCopy(node))
-        .or(
-            () ->
-                refuseIf(state.leader() == null, NO_LEADER, Explanation.NO_LEADER_TO_REMOVE, node));
+        .or(() ->
+            refuseIf(state.leader() == null, NO_LEADER, Explanation.NO_LEADER_TO_REMOVE, node));
   }
 
   public Optional<Outcome.Fail> replace(NodeId node, NodeId with) {
@@ -65,13 +60,12 @@ public record MemberRules(ClusterState state, NodeRules nodes) {
     return nodes
         .requirePresent(survivor, Explanation.WAS_REMOVED)
         .or(() -> refuseIf(state.topology().hasQuorum(), UNSAFE, Explanation.QUORUM_EXISTS))
-        .or(
-            () ->
-                refuseIf(
-                    state.node(survivor).status() == NodeStatus.QUARANTINED,
-                    UNSAFE,
-                    Explanation.SURVIVOR_DAMAGED,
-                    survivor))
+        .or(() ->
+            refuseIf(
+                state.node(survivor).status() == NodeStatus.QUARANTINED,
+                UNSAFE,
+                Explanation.SURVIVOR_DAMAGED,
+                survivor))
         .or(this::requireNoChange)
         .or(() -> NodeRules.firstOf(state.presentNodes(), this::requireSettled));
   }
@@ -84,9 +78,8 @@ public record MemberRules(ClusterState state, NodeRules nodes) {
 
   private Optional<Outcome.Fail> requireNoChange() {
     return Optional.ofNullable(state.members().change())
-        .map(
-            change ->
-                new Outcome.Fail(WRONG_STATE, Explanation.CHANGE_IN_PROGRESS.of(describe(change))));
+        .map(change ->
+            new Outcome.Fail(WRONG_STATE, Explanation.CHANGE_IN_PROGRESS.of(describe(change))));
   }
 
   private Phrase describe(Membership.Change change) {
@@ -101,13 +94,12 @@ public record MemberRules(ClusterState state, NodeRules nodes) {
   private Optional<Outcome.Fail> requireRemovable(NodeId node) {
     return requireNoChange()
         .or(() -> nodes.requireKnown(node))
-        .or(
-            () ->
-                refuseIf(
-                    !state.presentNodes().contains(node),
-                    NOTHING_TO_DO,
-                    Explanation.ALREADY_REMOVED,
-                    node))
+        .or(() ->
+            refuseIf(
+                !state.presentNodes().contains(node),
+                NOTHING_TO_DO,
+                Explanation.ALREADY_REMOVED,
+                node))
         .or(() -> nodes.requireIdle(node));
   }
 
@@ -125,15 +117,14 @@ public record MemberRules(ClusterState state, NodeRules nodes) {
     Topology left = state.topology().withoutMember(node);
     return refuseIf(left.voters().isEmpty(), UNSAFE, Explanation.LAST_MEMBER, node)
         .or(() -> requireQuorum(UNSAFE, Explanation.CANNOT_REMOVE_WITHOUT_QUORUM))
-        .or(
-            () ->
-                refuseIf(
-                    !left.hasQuorum(),
-                    UNSAFE,
-                    Explanation.WOULD_LOSE_QUORUM,
-                    node,
-                    left.availableCount(null),
-                    left.voters().size()));
+        .or(() ->
+            refuseIf(
+                !left.hasQuorum(),
+                UNSAFE,
+                Explanation.WOULD_LOSE_QUORUM,
+                node,
+                left.availableCount(null),
+                left.voters().size()));
   }
 
   private Optional<Outcome.Fail> requireOtherCopy(NodeId node) {
@@ -150,41 +141,36 @@ public record MemberRules(ClusterState state, NodeRules nodes) {
     NodeStatus status = state.effectiveStatus(node);
     return nodes
         .requireIdle(node)
-        .or(
-            () ->
-                refuseIf(
-                    status == NodeStatus.FROZEN || status == NodeStatus.STARTING,
-                    WRONG_STATE,
-                    Explanation.PAXOS_NOT_READY,
-                    node))
-        .or(
-            () ->
-                topology.running().contains(node)
-                    ? refuseIf(
-                        topology.sourcesFor(node).isEmpty(),
-                        UNSAFE,
-                        Explanation.REPAIR_NEEDS_SOURCE,
-                        node)
-                    : wipeAcceptor(node, topology));
+        .or(() ->
+            refuseIf(
+                status == NodeStatus.FROZEN || status == NodeStatus.STARTING,
+                WRONG_STATE,
+                Explanation.PAXOS_NOT_READY,
+                node))
+        .or(() ->
+            topology.running().contains(node)
+                ? refuseIf(
+                    topology.sourcesFor(node).isEmpty(),
+                    UNSAFE,
+                    Explanation.REPAIR_NEEDS_SOURCE,
+                    node)
+                : wipeAcceptor(node, topology));
   }
 
   /** The files are deleted only if the node can rejoin as things stand. */
   private Optional<Outcome.Fail> wipeAcceptor(NodeId node, Topology topology) {
     int needed = Quorum.blockingSize(topology.voters().size());
     NodeSet silent =
-        state.select(
-            other ->
-                state.effectiveStatus(other) == NodeStatus.FROZEN
-                    || (state.node(other).isAlive() && !topology.isLinked(node, other)));
+        state.select(other ->
+            state.effectiveStatus(other) == NodeStatus.FROZEN
+                || (state.node(other).isAlive() && !topology.isLinked(node, other)));
     return refuseIf(
             topology.running().size() < needed,
             UNSAFE,
             Explanation.PAXOS_TOO_FEW_VOTERS,
             needed,
             topology.running().size())
-        .or(
-            () ->
-                refuseIf(
-                    !silent.isEmpty(), UNSAFE, Explanation.PAXOS_MEMBERS_SILENT, node, silent));
+        .or(() ->
+            refuseIf(!silent.isEmpty(), UNSAFE, Explanation.PAXOS_MEMBERS_SILENT, node, silent));
   }
 }

@@ -83,10 +83,8 @@ public record NodeRules(ClusterState state) {
     return requireIdle(node)
         .or(() -> requirePresent(node, Explanation.REMOVED_SO_ADD))
         .or(() -> requireAvailable(node, state.node(node).status() != NodeStatus.FROZEN))
-        .or(
-            () ->
-                refuseIf(
-                    state.node(node).isAlive(), WRONG_STATE, Explanation.ALREADY_RUNNING, node));
+        .or(() ->
+            refuseIf(state.node(node).isAlive(), WRONG_STATE, Explanation.ALREADY_RUNNING, node));
   }
 
   public Optional<Outcome.Fail> rollingRestart() {
@@ -99,42 +97,36 @@ public record NodeRules(ClusterState state) {
 
   public Optional<Outcome.Fail> transfer(NodeId node) {
     return requireRunning(node)
-        .or(
-            () ->
-                refuseIf(
-                    state.node(node).role() == Role.LEADER,
-                    NOTHING_TO_DO,
-                    Explanation.IS_LEADER,
-                    node));
+        .or(() ->
+            refuseIf(
+                state.node(node).role() == Role.LEADER,
+                NOTHING_TO_DO,
+                Explanation.IS_LEADER,
+                node));
   }
 
   public Optional<Outcome.Fail> repairRecords(NodeId node) {
     return requirePresent(node, Explanation.WAS_REMOVED)
-        .or(
-            () ->
-                refuseIf(
-                    state.node(node).isAlive(), WRONG_STATE, Explanation.MUST_BE_STOPPED, node))
+        .or(() ->
+            refuseIf(state.node(node).isAlive(), WRONG_STATE, Explanation.MUST_BE_STOPPED, node))
         .or(() -> requireIdle(node));
   }
 
   public Optional<Outcome.Fail> damageFiles(NodeId node, boolean evenIfLast) {
     return requirePresent(node, Explanation.NO_FILES_TO_DAMAGE)
-        .or(
-            () ->
-                refuseIf(
-                    state.node(node).status() == NodeStatus.STARTING,
-                    WRONG_STATE,
-                    Explanation.NO_FILES_TO_DAMAGE,
-                    node))
+        .or(() ->
+            refuseIf(
+                state.node(node).status() == NodeStatus.STARTING,
+                WRONG_STATE,
+                Explanation.NO_FILES_TO_DAMAGE,
+                node))
         .or(() -> refuseIf(!evenIfLast && isNeeded(node), UNSAFE, Explanation.LAST_SOUND_FILES));
   }
 
   public Optional<Outcome.Fail> damageState(NodeId node, boolean evenIfLast) {
     return requireProcess(node)
-        .or(
-            () ->
-                refuseIf(
-                    !evenIfLast && isNeeded(node), UNSAFE, Explanation.LAST_SOUND_REPLICAS, node));
+        .or(() ->
+            refuseIf(!evenIfLast && isNeeded(node), UNSAFE, Explanation.LAST_SOUND_REPLICAS, node));
   }
 
   /** A majority of the copies must be intact without this node's. */

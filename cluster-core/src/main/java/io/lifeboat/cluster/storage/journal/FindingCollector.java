@@ -81,11 +81,10 @@ final class FindingCollector {
    */
   List<Finding> list(long intactRecords) {
     return found.stream()
-        .map(
-            open ->
-                open.intactBefore == NOWHERE
-                    ? open.finding
-                    : withHiddenRecordCount(open, intactRecords))
+        .map(open ->
+            open.intactBefore == NOWHERE
+                ? open.finding
+                : withHiddenRecordCount(open, intactRecords))
         .toList();
   }
 

@@ -160,10 +160,8 @@ public final class NodeScanner {
     }
     List<Finding> findings =
         scan.findings().stream()
-            .filter(
-                finding ->
-                    finding.kind() != FindingKind.BAD_VOTE
-                        || !kept.describe().equals(finding.stored()))
+            .filter(finding ->
+                finding.kind() != FindingKind.BAD_VOTE || !kept.describe().equals(finding.stored()))
             .toList();
     int gone = scan.findings().size() - findings.size();
     return withFindings(scan, findings, scan.totalFindings() - gone);

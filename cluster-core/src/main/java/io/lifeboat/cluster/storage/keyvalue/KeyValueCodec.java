@@ -27,20 +27,18 @@ public final class KeyValueCodec {
   }
 
   public static byte[] encodePut(String key, String value) {
-    return write(
-        out -> {
-          string(out, key);
-          string(out, value);
-        });
+    return write(out -> {
+      string(out, key);
+      string(out, value);
+    });
   }
 
   public static byte[] encodeCompareAndSet(String key, @Nullable String expected, String value) {
-    return write(
-        out -> {
-          string(out, key);
-          string(out, expected);
-          string(out, value);
-        });
+    return write(out -> {
+      string(out, key);
+      string(out, expected);
+      string(out, value);
+    });
   }
 
   public static byte[] encodeMark(long id) {
@@ -48,35 +46,34 @@ public final class KeyValueCodec {
   }
 
   public static byte[] encodeRestoreStep(RestoreStep step) {
-    return write(
-        out -> {
-          switch (step) {
-            case RestoreStep.Begin _ -> string(out, "begin");
-            case RestoreStep.Stage stage -> {
-              string(out, "stage");
-              out.writeLong(stage.id());
-              entries(out, stage.entries());
-            }
-            case RestoreStep.Extend extend -> {
-              string(out, "extend");
-              out.writeLong(extend.id());
-              string(out, extend.key());
-              out.writeInt(extend.offset());
-              string(out, extend.text());
-            }
-            case RestoreStep.Commit commit -> {
-              string(out, "commit");
-              out.writeLong(commit.id());
-              out.writeLong(commit.digest());
-              out.writeLong(commit.unchangedSince());
-              out.writeBoolean(commit.keepsSettings());
-            }
-            case RestoreStep.Abort abort -> {
-              string(out, "abort");
-              out.writeLong(abort.id());
-            }
-          }
-        });
+    return write(out -> {
+      switch (step) {
+        case RestoreStep.Begin _ -> string(out, "begin");
+        case RestoreStep.Stage stage -> {
+          string(out, "stage");
+          out.writeLong(stage.id());
+          entries(out, stage.entries());
+        }
+        case RestoreStep.Extend extend -> {
+          string(out, "extend");
+          out.writeLong(extend.id());
+          string(out, extend.key());
+          out.writeInt(extend.offset());
+          string(out, extend.text());
+        }
+        case RestoreStep.Commit commit -> {
+          string(out, "commit");
+          out.writeLong(commit.id());
+          out.writeLong(commit.digest());
+          out.writeLong(commit.unchangedSince());
+          out.writeBoolean(commit.keepsSettings());
+        }
+        case RestoreStep.Abort abort -> {
+          string(out, "abort");
+          out.writeLong(abort.id());
+        }
+      }
+    });
   }
 
   /** Decodes the rest of a step whose name was read. */
@@ -122,13 +119,12 @@ public final class KeyValueCodec {
     if (entry == null) {
       return NOTHING.clone();
     }
-    return write(
-        out -> {
-          out.writeByte(1);
-          string(out, entry.value());
-          out.writeLong(entry.version());
-          out.writeLong(entry.revision());
-        });
+    return write(out -> {
+      out.writeByte(1);
+      string(out, entry.value());
+      out.writeLong(entry.version());
+      out.writeLong(entry.revision());
+    });
   }
 
   /** The response of a replica that does not answer because its memory was damaged. */

@@ -239,13 +239,12 @@ final class KeyValueState {
   void adoptSettings(KeyValueState other) {
     other
         .settings()
-        .forEach(
-            (key, kept) -> {
-              restore(key, kept);
-              if (other.changed.contains(key)) {
-                changed.add(key);
-              }
-            });
+        .forEach((key, kept) -> {
+          restore(key, kept);
+          if (other.changed.contains(key)) {
+            changed.add(key);
+          }
+        });
   }
 
   private Map<String, ChecksummedEntry> settings() {

@@ -24,10 +24,9 @@ final class EveryOrder {
     for (ClientOperation next : rest) {
       boolean first =
           rest.stream()
-              .noneMatch(
-                  other ->
-                      other.ending() != OperationEnding.NOT_KNOWN
-                          && Objects.requireNonNull(other.endedMicros()) < next.calledMicros());
+              .noneMatch(other ->
+                  other.ending() != OperationEnding.NOT_KNOWN
+                      && Objects.requireNonNull(other.endedMicros()) < next.calledMicros());
       if (first && fits(next, value)) {
         List<ClientOperation> others = new ArrayList<>(rest);
         others.remove(next);

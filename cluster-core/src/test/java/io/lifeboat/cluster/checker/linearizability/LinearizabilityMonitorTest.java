@@ -94,10 +94,8 @@ class LinearizabilityMonitorTest {
       long present = now;
       List<ClientOperation> ended =
           open.stream()
-              .filter(
-                  one ->
-                      Objects.requireNonNullElse(one.endedMicros(), one.calledMicros() + 25)
-                          < present)
+              .filter(one ->
+                  Objects.requireNonNullElse(one.endedMicros(), one.calledMicros() + 25) < present)
               .toList();
       open.removeAll(ended);
       long complete = open.isEmpty() ? now : Math.min(now, open.getFirst().calledMicros());

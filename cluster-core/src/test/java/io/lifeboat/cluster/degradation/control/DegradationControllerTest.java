@@ -96,11 +96,10 @@ class DegradationControllerTest {
                 () -> System.nanoTime() / 1_000,
                 context::run),
             InstantSource.system());
-    onThread(
-        () -> {
-          degradation.setStrategies(EnumSet.of(Strategy.DEGRADE, Strategy.RETRY));
-          return true;
-        });
+    onThread(() -> {
+      degradation.setStrategies(EnumSet.of(Strategy.DEGRADE, Strategy.RETRY));
+      return true;
+    });
   }
 
   @AfterEach
@@ -141,11 +140,10 @@ class DegradationControllerTest {
     tick();
     assertThat(treatments()).contains(Treatment.QUEUED).doesNotContain(Treatment.STALE_READ);
     Awaitility.await()
-        .untilAsserted(
-            () -> {
-              tick();
-              assertThat(treatments()).containsOnly(Treatment.SHED, Treatment.FULL);
-            });
+        .untilAsserted(() -> {
+          tick();
+          assertThat(treatments()).containsOnly(Treatment.SHED, Treatment.FULL);
+        });
   }
 
   private List<Treatment> treatments() {
@@ -165,24 +163,22 @@ class DegradationControllerTest {
     assertThat(outcome(() -> degradation.forceSwitch(C1, force("ada", true))))
         .isInstanceOf(Outcome.Ok.class);
     assertThat(told)
-        .anySatisfy(
-            fact ->
-                assertThat(fact)
-                    .isInstanceOfSatisfying(
-                        Fact.DegradeSwitchChanged.class,
-                        change -> {
-                          assertThat(change.name()).isEqualTo(DegradeSwitch.PAUSE_SCANS);
-                          assertThat(change.on()).isTrue();
-                          assertThat(change.local()).isTrue();
-                        }));
+        .anySatisfy(fact ->
+            assertThat(fact)
+                .isInstanceOfSatisfying(
+                    Fact.DegradeSwitchChanged.class,
+                    change -> {
+                      assertThat(change.name()).isEqualTo(DegradeSwitch.PAUSE_SCANS);
+                      assertThat(change.on()).isTrue();
+                      assertThat(change.local()).isTrue();
+                    }));
     assertThat(outcome(() -> degradation.forceSwitch(C1, force(" ", true))))
         .isInstanceOfSatisfying(
             Outcome.Fail.class,
             fail -> assertThat(fail.reason()).isEqualTo(FailReason.BAD_ARGUMENT));
     assertThat(
-            outcome(
-                () ->
-                    degradation.activate(C1, new SwitchCommand.ActivatePolicy(source("p"), "ada"))))
+            outcome(() ->
+                degradation.activate(C1, new SwitchCommand.ActivatePolicy(source("p"), "ada"))))
         .isInstanceOfSatisfying(
             Outcome.Fail.class, fail -> assertThat(fail.reason()).isEqualTo(FailReason.NO_LEADER));
   }
@@ -199,20 +195,18 @@ class DegradationControllerTest {
 
   private void awaitActivated(String... names) {
     Awaitility.await()
-        .untilAsserted(
-            () ->
-                assertThat(told)
-                    .filteredOn(Fact.PolicyActivated.class::isInstance)
-                    .extracting(fact -> ((Fact.PolicyActivated) fact).policy().name())
-                    .containsExactly(names));
+        .untilAsserted(() ->
+            assertThat(told)
+                .filteredOn(Fact.PolicyActivated.class::isInstance)
+                .extracting(fact -> ((Fact.PolicyActivated) fact).policy().name())
+                .containsExactly(names));
   }
 
   private void tick() throws Exception {
-    onThread(
-        () -> {
-          degradation.tick();
-          return true;
-        });
+    onThread(() -> {
+      degradation.tick();
+      return true;
+    });
   }
 
   private Outcome outcome(Callable<CompletableFuture<Outcome>> command) throws Exception {

@@ -148,11 +148,10 @@ class PolicyHostTest {
     assertThat(tickWithoutWaiting()).isEqualTo(BuiltInPolicy.table(HEALTH));
     assertThat(news)
         .singleElement()
-        .satisfies(
-            one -> {
-              assertThat(one.consequence()).isEqualTo(PolicyConsequence.BUILT_IN);
-              assertThat(fault(one).kind()).isEqualTo(PolicyFault.Kind.TIME);
-            });
+        .satisfies(one -> {
+          assertThat(one.consequence()).isEqualTo(PolicyConsequence.BUILT_IN);
+          assertThat(fault(one).kind()).isEqualTo(PolicyFault.Kind.TIME);
+        });
     engine.gate.countDown();
     policy.hanging = false;
     waitForThread();
@@ -226,9 +225,8 @@ class PolicyHostTest {
     engine.faults = List.of(wrong);
     assertThatThrownBy(() -> host.load(source("bad")).get(60, TimeUnit.SECONDS))
         .hasCauseInstanceOf(PolicyFaultException.class)
-        .satisfies(
-            error ->
-                assertThat(((PolicyFaultException) error.getCause()).fault()).isEqualTo(wrong));
+        .satisfies(error ->
+            assertThat(((PolicyFaultException) error.getCause()).fault()).isEqualTo(wrong));
     assertThat(engine.loaded).isEmpty();
   }
 

@@ -81,9 +81,8 @@ class CapacityLimitTest {
 
     assertThat(sent).hasSizeBetween(399, 400);
     assertThat(results.subList(sent.size(), 500))
-        .allSatisfy(
-            result ->
-                assertThat(result).isCompletedWithValue(new OperationResult.Fail(Reason.EXPIRED)));
+        .allSatisfy(result ->
+            assertThat(result).isCompletedWithValue(new OperationResult.Fail(Reason.EXPIRED)));
   }
 
   @Test

@@ -290,19 +290,18 @@ class EveryRequestEndsTest {
       List<Future<Integer>> ended = new ArrayList<>();
       for (int thread = 0; thread < 4; thread++) {
         ended.add(
-            asking.submit(
-                () -> {
-                  List<CompletableFuture<OperationResult>> all = new ArrayList<>();
-                  for (int i = 0; i < 2_000; i++) {
-                    all.add(
-                        gateway.submit(
-                            new RequestClass(RequestKind.WRITE, RequestPriority.CRITICAL),
-                            new Operation.Put("k", "v")));
-                  }
-                  CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
-                      .get(60, TimeUnit.SECONDS);
-                  return all.size();
-                }));
+            asking.submit(() -> {
+              List<CompletableFuture<OperationResult>> all = new ArrayList<>();
+              for (int i = 0; i < 2_000; i++) {
+                all.add(
+                    gateway.submit(
+                        new RequestClass(RequestKind.WRITE, RequestPriority.CRITICAL),
+                        new Operation.Put("k", "v")));
+              }
+              CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
+                  .get(60, TimeUnit.SECONDS);
+              return all.size();
+            }));
       }
       for (Future<Integer> each : ended) {
         assertThat(each.get()).isEqualTo(2_000);

@@ -110,11 +110,10 @@ class ImpatientClientsTest {
 
   private CompletableFuture<OperationResult> request(RetryMode mode) {
     clients.setMode(mode);
-    return clients.request(
-        () -> {
-          attempts.add(new CompletableFuture<>());
-          return attempts.getLast();
-        });
+    return clients.request(() -> {
+      attempts.add(new CompletableFuture<>());
+      return attempts.getLast();
+    });
   }
 
   private void letTimePass() {

@@ -92,10 +92,9 @@ class OverloadTest {
 
       assertThat(burst.levels).containsExactly(REDUCED, NORMAL);
       assertThat(burst.outagesMs)
-          .filteredOn(
-              at ->
-                  at < SimulatedBurst.KILL_AT_MS
-                      || at > SimulatedBurst.KILL_AT_MS + SimulatedBurst.ELECTION_MS)
+          .filteredOn(at ->
+              at < SimulatedBurst.KILL_AT_MS
+                  || at > SimulatedBurst.KILL_AT_MS + SimulatedBurst.ELECTION_MS)
           .isEmpty();
       assertThat(burst.shareOfCapacity()).isGreaterThan(0.95);
       assertThat(burst.criticalUnserved).isZero();

@@ -100,9 +100,7 @@ class RequestQueueTest {
     all.addAll(without);
     assertThat(all).containsExactlyInAnyOrderElementsOf(came);
     // Whoever was refused mattered no more than anybody who was served.
-    without.forEach(
-        refused ->
-            served.forEach(
-                one -> assertThat(one.priority()).isLessThanOrEqualTo(refused.priority())));
+    without.forEach(refused ->
+        served.forEach(one -> assertThat(one.priority()).isLessThanOrEqualTo(refused.priority())));
   }
 }

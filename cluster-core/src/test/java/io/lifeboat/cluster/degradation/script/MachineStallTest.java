@@ -154,16 +154,15 @@ class MachineStallTest {
     private static Thread deciding(PolicySource source) throws PolicyFaultException {
       Policy policy = new ScriptEngines().load(source);
       return Thread.ofPlatform()
-          .unstarted(
-              () -> {
-                try {
-                  while (!ended) {
-                    PolicyTable.of(policy, SampleHealth.HEALTHY.health());
-                  }
-                } catch (PolicyFaultException e) {
-                  result = String.valueOf(e.getMessage());
-                }
-              });
+          .unstarted(() -> {
+            try {
+              while (!ended) {
+                PolicyTable.of(policy, SampleHealth.HEALTHY.health());
+              }
+            } catch (PolicyFaultException e) {
+              result = String.valueOf(e.getMessage());
+            }
+          });
     }
   }
 }

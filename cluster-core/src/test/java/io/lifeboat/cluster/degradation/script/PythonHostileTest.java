@@ -241,10 +241,9 @@ class PythonHostileTest {
   void hostileScriptFailsAtRuntime(String name, String text) throws PolicyFaultException {
     assertThat(engine.check(Sources.python(text)))
         .isNotEmpty()
-        .allMatch(
-            fault ->
-                fault.kind() == PolicyFault.Kind.RUNTIME
-                    || fault.kind() == PolicyFault.Kind.BAD_VERDICT);
+        .allMatch(fault ->
+            fault.kind() == PolicyFault.Kind.RUNTIME
+                || fault.kind() == PolicyFault.Kind.BAD_VERDICT);
     assertThatTheGoodOneStillWorks();
   }
 

@@ -245,11 +245,10 @@ class ScriptEnginesTest {
 
       assertThat(engine.check(first))
           .singleElement()
-          .satisfies(
-              fault -> {
-                assertThat(fault.kind()).isEqualTo(PolicyFault.Kind.ENGINE);
-                assertThat(fault.message()).contains("in quarantine");
-              });
+          .satisfies(fault -> {
+            assertThat(fault.kind()).isEqualTo(PolicyFault.Kind.ENGINE);
+            assertThat(fault.message()).contains("in quarantine");
+          });
       assertThat(engine.check(Sources.GOOD_PYTHON)).isEmpty();
 
       faultOfUnstoppableWork(runtime, second, end);
@@ -316,18 +315,16 @@ class ScriptEnginesTest {
     AtomicReference<Throwable> seen = new AtomicReference<>();
     Thread waiting =
         Thread.ofPlatform()
-            .start(
-                () ->
-                    seen.set(
-                        catchThrowable(
-                            () ->
-                                host.run(
-                                    Sources.GOOD_PYTHON,
-                                    Budget.STARTING,
-                                    () -> {
-                                      running.countDown();
-                                      return host.evaluate(loop);
-                                    }))));
+            .start(() ->
+                seen.set(
+                    catchThrowable(() ->
+                        host.run(
+                            Sources.GOOD_PYTHON,
+                            Budget.STARTING,
+                            () -> {
+                              running.countDown();
+                              return host.evaluate(loop);
+                            }))));
     running.await();
     waiting.interrupt();
     waiting.join();

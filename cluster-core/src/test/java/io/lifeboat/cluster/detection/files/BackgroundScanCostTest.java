@@ -37,15 +37,14 @@ class BackgroundScanCostTest {
     AtomicLong compared = new AtomicLong();
     AtomicLong scanned = new AtomicLong();
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
-      cluster.subscribe(
-          record -> {
-            switch (record.fact()) {
-              case Fact.ClientTally tally -> acknowledged.set(tally.acknowledged());
-              case Fact.ReplicasAgree _ -> compared.incrementAndGet();
-              case Fact.NodeScrubbed _ -> scanned.incrementAndGet();
-              default -> {}
-            }
-          });
+      cluster.subscribe(record -> {
+        switch (record.fact()) {
+          case Fact.ClientTally tally -> acknowledged.set(tally.acknowledged());
+          case Fact.ReplicasAgree _ -> compared.incrementAndGet();
+          case Fact.NodeScrubbed _ -> scanned.incrementAndGet();
+          default -> {}
+        }
+      });
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
       pass(TURN);
       List<Double> on = new ArrayList<>();

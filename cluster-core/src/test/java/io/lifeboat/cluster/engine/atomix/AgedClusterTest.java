@@ -176,10 +176,9 @@ class AgedClusterTest {
     for (NodeId node : cluster.config().nodes()) {
       awaitValue(cluster, node, "last", "of the load");
     }
-    until(
-        () ->
-            cluster.report().nodes().stream()
-                .allMatch(node -> node.appliedIndex() == leader(cluster).lastLogIndex()));
+    until(() ->
+        cluster.report().nodes().stream()
+            .allMatch(node -> node.appliedIndex() == leader(cluster).lastLogIndex()));
   }
 
   private static long bytes(Path directory) throws IOException {

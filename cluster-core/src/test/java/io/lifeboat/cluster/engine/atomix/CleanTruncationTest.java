@@ -102,11 +102,10 @@ class CleanTruncationTest {
       Awaitility.await().until(() -> cluster.acknowledged().size() > 200);
       cluster.isolate(old);
       Awaitility.await()
-          .until(
-              () -> {
-                NodeReport report = cluster.life(old).lastReport();
-                return report.lastLogIndex() > report.commitIndex() + 1;
-              });
+          .until(() -> {
+            NodeReport report = cluster.life(old).lastReport();
+            return report.lastLogIndex() > report.commitIndex() + 1;
+          });
       Fact.LeaderReady next =
           cluster.await(Fact.LeaderReady.class, ready -> !ready.node().equals(old));
       cluster.heal();

@@ -27,13 +27,12 @@ class ConfigurationChangeGateTest {
   void failedChangeReleasesGate() {
     assertThat(change(CompletableFuture.failedFuture(new IllegalStateException())))
         .isCompletedExceptionally();
-    assertThatThrownBy(
-            () ->
-                gate.runExclusively(
-                    () -> {
-                      throw new IllegalStateException("at once");
-                    },
-                    () -> "refused"))
+    assertThatThrownBy(() ->
+            gate.runExclusively(
+                () -> {
+                  throw new IllegalStateException("at once");
+                },
+                () -> "refused"))
         .hasMessage("at once");
     assertThat(change(CompletableFuture.completedFuture("next"))).isCompletedWithValue("next");
   }
@@ -45,10 +44,9 @@ class ConfigurationChangeGateTest {
     CompletableFuture<String> next =
         changes
             .runExclusively(() -> earlier, () -> "refused")
-            .thenCompose(
-                _ ->
-                    changes.runExclusively(
-                        () -> CompletableFuture.completedFuture("done"), () -> "refused"));
+            .thenCompose(_ ->
+                changes.runExclusively(
+                    () -> CompletableFuture.completedFuture("done"), () -> "refused"));
 
     earlier.complete("done");
 

@@ -29,11 +29,10 @@ class DiscardTest {
   private static void keepReading(GuardedContext engine, AtomicInteger foundClosed) {
     engine
         .getThreadContext()
-        .execute(
-            () -> {
-              foundClosed.addAndGet(engine.getLog().isOpen() ? 0 : 1);
-              keepReading(engine, foundClosed);
-            });
+        .execute(() -> {
+          foundClosed.addAndGet(engine.getLog().isOpen() ? 0 : 1);
+          keepReading(engine, foundClosed);
+        });
   }
 
   @Test

@@ -148,12 +148,11 @@ final class GatedCluster implements AutoCloseable {
   void awaitAllUpTo(Fact.LeaderReady leader) {
     Awaitility.await()
         .atMost(LIMIT)
-        .until(
-            () -> {
-              lives.values().forEach(AtomixNode::sample);
-              return lives.values().stream()
-                  .allMatch(life -> life.lastReport().commitIndex() >= leader.index());
-            });
+        .until(() -> {
+          lives.values().forEach(AtomixNode::sample);
+          return lives.values().stream()
+              .allMatch(life -> life.lastReport().commitIndex() >= leader.index());
+        });
   }
 
   /**
@@ -167,12 +166,11 @@ final class GatedCluster implements AutoCloseable {
     Awaitility.await()
         .atMost(LIMIT)
         .pollInterval(Duration.ofMillis(2))
-        .until(
-            () -> {
-              life.sample();
-              NodeReport report = life.lastReport();
-              return report != before && report.leader() == null;
-            });
+        .until(() -> {
+          life.sample();
+          NodeReport report = life.lastReport();
+          return report != before && report.leader() == null;
+        });
   }
 
   @Override

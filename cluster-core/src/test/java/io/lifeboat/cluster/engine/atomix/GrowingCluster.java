@@ -179,23 +179,21 @@ final class GrowingCluster implements AutoCloseable {
     var _ =
         client
             .submit(new Operation.Put(key, key), 5_000)
-            .thenAccept(
-                result -> {
-                  if (result instanceof OperationResult.Ok) {
-                    acknowledged.add(key);
-                  }
-                  timer.schedule(() -> write(number + 4), 5, TimeUnit.MILLISECONDS);
-                });
+            .thenAccept(result -> {
+              if (result instanceof OperationResult.Ok) {
+                acknowledged.add(key);
+              }
+              timer.schedule(() -> write(number + 4), 5, TimeUnit.MILLISECONDS);
+            });
   }
 
   /** Acknowledged writes that cannot be read any more. */
   List<String> lostOf(List<String> keys) {
     return keys.stream()
-        .filter(
-            key ->
-                !(client.submit(new Operation.Get(key), 5_000).join()
-                        instanceof OperationResult.Ok(var value, var _, var _)
-                    && value != null))
+        .filter(key ->
+            !(client.submit(new Operation.Get(key), 5_000).join()
+                    instanceof OperationResult.Ok(var value, var _, var _)
+                && value != null))
         .toList();
   }
 

@@ -86,19 +86,17 @@ class LateJoinTest {
     // The answer follows the leader's report of its configuration.
     assertThat(cluster.life(LEADER).hasMember(REMOVED).join()).isTrue();
     assertThat(cluster.facts().stream().skip(before))
-        .noneMatch(
-            fact ->
-                fact instanceof Fact.ConfigurationChanged change
-                    && change.members().contains(new Member(REMOVED, MemberType.VOTER)));
+        .noneMatch(fact ->
+            fact instanceof Fact.ConfigurationChanged change
+                && change.members().contains(new Member(REMOVED, MemberType.VOTER)));
 
     cluster.gate.pass(REMOVED, "reconfigure", LEADER);
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              cluster.life(REMOVED).sample();
-              return votes.isDone();
-            });
+        .until(() -> {
+          cluster.life(REMOVED).sample();
+          return votes.isDone();
+        });
     assertThat(votes).isCompleted();
   }
 

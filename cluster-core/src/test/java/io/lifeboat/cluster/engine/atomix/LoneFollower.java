@@ -125,9 +125,8 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
   /** Whether it accepts all of these parts. */
   boolean installs(List<InstallRequest> parts) {
     return parts.stream()
-        .allMatch(
-            request ->
-                handlers.send(request, InstallResponse.class).status() == RaftResponse.Status.OK);
+        .allMatch(request ->
+            handlers.send(request, InstallResponse.class).status() == RaftResponse.Status.OK);
   }
 
   /** Whether it accepts all of these parts, which are sent without waiting for the answers. */

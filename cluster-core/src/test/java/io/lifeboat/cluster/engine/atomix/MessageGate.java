@@ -118,12 +118,11 @@ final class MessageGate {
       case HOLD_ANSWER -> {
         CompletableFuture<Object> given = deliver.get();
         forward(
-            given.whenComplete(
-                (message, error) -> {
-                  if (error == null) {
-                    held.add(new Held(route, message, () -> answer.complete(message)));
-                  }
-                }),
+            given.whenComplete((message, error) -> {
+              if (error == null) {
+                held.add(new Held(route, message, () -> answer.complete(message)));
+              }
+            }),
             new CompletableFuture<>());
       }
     }
@@ -132,14 +131,13 @@ final class MessageGate {
 
   private static void forward(CompletableFuture<Object> given, CompletableFuture<Object> answer) {
     var _ =
-        given.whenComplete(
-            (message, error) -> {
-              if (error == null) {
-                answer.complete(message);
-              } else {
-                answer.completeExceptionally(error);
-              }
-            });
+        given.whenComplete((message, error) -> {
+          if (error == null) {
+            answer.complete(message);
+          } else {
+            answer.completeExceptionally(error);
+          }
+        });
   }
 
   @SuppressWarnings("unchecked") // every request's answer is a future of some response

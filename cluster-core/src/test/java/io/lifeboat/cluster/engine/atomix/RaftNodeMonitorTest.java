@@ -136,12 +136,11 @@ class RaftNodeMonitorTest {
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofMillis(50))
-        .until(
-            () -> {
-              cluster.nodes().forEach(node -> cluster.life(node).sample());
-              return cluster.facts().stream()
-                  .anyMatch(fact -> kind.isInstance(fact) && which.test(kind.cast(fact)));
-            });
+        .until(() -> {
+          cluster.nodes().forEach(node -> cluster.life(node).sample());
+          return cluster.facts().stream()
+              .anyMatch(fact -> kind.isInstance(fact) && which.test(kind.cast(fact)));
+        });
     return first(cluster, kind, which);
   }
 

@@ -84,14 +84,11 @@ class EtcdClusterTest {
     // A majority acknowledges that write. The others may not have reported their leader yet.
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                cluster.report().nodes().stream()
-                    .filter(
-                        node ->
-                            node.status() == NodeStatus.RUNNING
-                                || node.status() == NodeStatus.STARTING)
-                    .allMatch(node -> node.leader() != null));
+        .until(() ->
+            cluster.report().nodes().stream()
+                .filter(node ->
+                    node.status() == NodeStatus.RUNNING || node.status() == NodeStatus.STARTING)
+                .allMatch(node -> node.leader() != null));
   }
 
   @AfterEach
@@ -183,10 +180,9 @@ class EtcdClusterTest {
     await()
         .during(Duration.ofSeconds(1))
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                facts.all(Fact.MaintenanceObserved.class).stream()
-                    .allMatch(f -> f.work() == Maintenance.DEFRAGMENTATION));
+        .until(() ->
+            facts.all(Fact.MaintenanceObserved.class).stream()
+                .allMatch(f -> f.work() == Maintenance.DEFRAGMENTATION));
   }
 
   @Test
@@ -271,16 +267,9 @@ class EtcdClusterTest {
 
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                etcdctl(
-                    other,
-                    "member",
-                    "add",
-                    "n4",
-                    "--learner",
-                    "--peer-urls",
-                    settings(N4).peerUrl()));
+        .until(() ->
+            etcdctl(
+                other, "member", "add", "n4", "--learner", "--peer-urls", settings(N4).peerUrl()));
     facts.await(Fact.NodeStartRefused.class, waiting -> waiting.node().equals(N4));
     assertThat(
             run(new OperatorCommand.StartWithFlags(N4, List.of("--data-dir", "/tmp/n4")))

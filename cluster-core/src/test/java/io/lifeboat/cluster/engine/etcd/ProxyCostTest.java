@@ -141,9 +141,8 @@ class ProxyCostTest {
                         .toList(),
                 now ->
                     now.stream()
-                        .allMatch(
-                            each ->
-                                each.leader() != 0 && each.leader() == now.getFirst().leader()));
+                        .allMatch(each ->
+                            each.leader() != 0 && each.leader() == now.getFirst().leader()));
     int leader = IntStream.range(0, 3).filter(i -> all.get(i).leads()).findFirst().orElseThrow();
     String other = side.clientUrls.get((leader + 1) % 3);
     long startNanos = System.nanoTime();
@@ -153,12 +152,11 @@ class ProxyCostTest {
     await()
         .atMost(LIMIT)
         .pollInterval(Duration.ofMillis(10))
-        .until(
-            () -> {
-              ClusterChanges.async(() -> call(other, "kv/put", Map.of("key", "YQ==")))
-                  .thenRun(() -> firstNanos.compareAndSet(0, System.nanoTime()));
-              return firstNanos.get() != 0;
-            });
+        .until(() -> {
+          ClusterChanges.async(() -> call(other, "kv/put", Map.of("key", "YQ==")))
+              .thenRun(() -> firstNanos.compareAndSet(0, System.nanoTime()));
+          return firstNanos.get() != 0;
+        });
     side.start.accept(leader);
     return TimeUnit.NANOSECONDS.toMillis(firstNanos.get() - startNanos);
   }

@@ -35,14 +35,13 @@ class RandomSchedulesTest {
     AtomicLong decided = new AtomicLong();
     LongStream.rangeClosed(1, schedules)
         .parallel()
-        .forEach(
-            seed -> {
-              try {
-                decided.addAndGet(run(seed, Plant.NONE));
-              } catch (BrokenRuleException e) {
-                fail("seed " + seed + ": " + e.getMessage(), e);
-              }
-            });
+        .forEach(seed -> {
+          try {
+            decided.addAndGet(run(seed, Plant.NONE));
+          } catch (BrokenRuleException e) {
+            fail("seed " + seed + ": " + e.getMessage(), e);
+          }
+        });
     assertTrue(decided.get() > 10L * schedules, "hardly anything was decided");
   }
 

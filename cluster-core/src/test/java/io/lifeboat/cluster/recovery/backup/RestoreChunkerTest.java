@@ -28,11 +28,10 @@ class RestoreChunkerTest {
     Random random = new Random(seed);
     List<KeyValueEntry> entries =
         IntStream.range(0, random.nextInt(12))
-            .mapToObj(
-                i ->
-                    new KeyValueEntry(
-                        i + "值".repeat(random.nextInt(1_023)),
-                        new Versioned(drawValue(random), i + 1, i + 2)))
+            .mapToObj(i ->
+                new KeyValueEntry(
+                    i + "值".repeat(random.nextInt(1_023)),
+                    new Versioned(drawValue(random), i + 1, i + 2)))
             .toList();
     List<RestoreStep> steps = new ArrayList<>();
     RestoreChunker chunker = new RestoreChunker(1, SMALLEST_ENTRY_BYTES, steps::add);

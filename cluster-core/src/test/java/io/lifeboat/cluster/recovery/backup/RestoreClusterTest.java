@@ -157,16 +157,14 @@ class RestoreClusterTest {
 
     assertThat(facts)
         .contains(new Fact.SwitchChanged(SwitchName.SCHEDULED_BACKUP, true))
-        .anyMatch(
-            fact ->
-                fact instanceof Fact.BackupChecked f
-                    && f.name().equals(names.getFirst())
-                    && f.damage() != null)
-        .anyMatch(
-            fact ->
-                fact instanceof Fact.BackupsListed f
-                    && f.beforeRestore().equals(List.of(names.getLast()))
-                    && f.sharedIndices().keySet().containsAll(names));
+        .anyMatch(fact ->
+            fact instanceof Fact.BackupChecked f
+                && f.name().equals(names.getFirst())
+                && f.damage() != null)
+        .anyMatch(fact ->
+            fact instanceof Fact.BackupsListed f
+                && f.beforeRestore().equals(List.of(names.getLast()))
+                && f.sharedIndices().keySet().containsAll(names));
   }
 
   /** Runs one step for each line, each after the previous one has ended. */

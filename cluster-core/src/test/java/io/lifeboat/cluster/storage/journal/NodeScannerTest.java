@@ -97,11 +97,10 @@ class NodeScannerTest {
         assertThat(JournalScanner.scan(node, ScanOptions.forStoppedNode()).verdict())
             .isEqualTo(ScanVerdict.SOUND);
         assertThat(scan().findings())
-            .anySatisfy(
-                finding -> {
-                  assertThat(finding.kind()).isEqualTo(FindingKind.CHANGED_SINCE_SEALED);
-                  assertThat(finding.index()).isEqualTo(place.index());
-                });
+            .anySatisfy(finding -> {
+              assertThat(finding.kind()).isEqualTo(FindingKind.CHANGED_SINCE_SEALED);
+              assertThat(finding.index()).isEqualTo(place.index());
+            });
         found++;
         break;
       }

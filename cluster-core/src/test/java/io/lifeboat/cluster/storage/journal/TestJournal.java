@@ -96,10 +96,9 @@ public final class TestJournal implements AutoCloseable {
       meta.storeVote(MemberId.from(candidate));
       List<RaftMember> members =
           Stream.of("n1", "n2", "n3")
-              .<RaftMember>map(
-                  id ->
-                      new DefaultRaftMember(
-                          MemberId.from(id), RaftMember.Type.ACTIVE, Instant.ofEpochMilli(WHEN)))
+              .<RaftMember>map(id ->
+                  new DefaultRaftMember(
+                      MemberId.from(id), RaftMember.Type.ACTIVE, Instant.ofEpochMilli(WHEN)))
               .toList();
       meta.storeConfiguration(new Configuration(1, 1, WHEN, new ArrayList<>(members)));
     }

@@ -24,12 +24,11 @@ class StagedRestoreTest {
 
   /** An entry of a restore as released versions wrote it. */
   static byte[] releasedChunk(boolean first, List<KeyValueEntry> entries) {
-    return KeyValueCodec.write(
-        out -> {
-          KeyValueCodec.string(out, "b1");
-          out.writeBoolean(first);
-          KeyValueCodec.entries(out, entries);
-        });
+    return KeyValueCodec.write(out -> {
+      KeyValueCodec.string(out, "b1");
+      out.writeBoolean(first);
+      KeyValueCodec.entries(out, entries);
+    });
   }
 
   private static RestoreAnswer answer(byte[] result) {
@@ -133,11 +132,10 @@ class StagedRestoreTest {
   @Test
   void readsSnapshotsFromReleasedVersions() {
     byte[] paxos =
-        KeyValueCodec.write(
-            out -> {
-              out.writeLong(7);
-              KeyValueCodec.entries(out, List.of(A, B));
-            });
+        KeyValueCodec.write(out -> {
+          out.writeLong(7);
+          KeyValueCodec.entries(out, List.of(A, B));
+        });
     staged();
     machine.restore(KeyValueCodec.reader(paxos));
     assertThat(Snapshots.entriesOf(machine)).containsExactly(A, B);
@@ -202,13 +200,12 @@ class StagedRestoreTest {
     machine.apply(
         ++index,
         "restore",
-        KeyValueCodec.write(
-            out -> {
-              KeyValueCodec.string(out, "commit");
-              out.writeLong(id);
-              out.writeLong(DIGEST);
-              out.writeLong(id);
-            }));
+        KeyValueCodec.write(out -> {
+          KeyValueCodec.string(out, "commit");
+          out.writeLong(id);
+          out.writeLong(DIGEST);
+          out.writeLong(id);
+        }));
 
     assertThat(Snapshots.entriesOf(machine)).containsExactly(A, B);
   }

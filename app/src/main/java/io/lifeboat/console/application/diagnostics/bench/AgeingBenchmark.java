@@ -79,12 +79,11 @@ public final class AgeingBenchmark {
     this.recordings = recordings;
     this.sleeper = sleeper;
     var _ =
-        cluster.subscribe(
-            record -> {
-              if (record.fact() instanceof Fact.ClientOperations figures) {
-                writes.addAndGet(figures.acknowledgedWrites());
-              }
-            });
+        cluster.subscribe(record -> {
+          if (record.fact() instanceof Fact.ClientOperations figures) {
+            writes.addAndGet(figures.acknowledgedWrites());
+          }
+        });
   }
 
   /**
@@ -141,12 +140,11 @@ public final class AgeingBenchmark {
     NodeReport leader = await(this::leader);
     retryUntilOk(new NemesisCommand.KillNode(leader.node(), 0));
     Failover failover =
-        await(
-            () ->
-                failovers.get().stream()
-                    .filter(each -> each.lostTerm() >= leader.term())
-                    .filter(each -> each.firstClientSuccessMs() != null)
-                    .findFirst());
+        await(() ->
+            failovers.get().stream()
+                .filter(each -> each.lostTerm() >= leader.term())
+                .filter(each -> each.firstClientSuccessMs() != null)
+                .findFirst());
     double servedMs = Objects.requireNonNull(failover.firstClientSuccessMs());
     sleeper.sleep(SETTLING);
 
@@ -184,10 +182,9 @@ public final class AgeingBenchmark {
 
   private void awaitAllApplied() throws InterruptedException, TimeoutException {
     long committed = await(() -> leader().filter(node -> node.commitIndex() > 0)).commitIndex();
-    await(
-        () ->
-            Optional.of(cluster.report().nodes())
-                .filter(all -> all.stream().allMatch(node -> node.appliedIndex() >= committed)));
+    await(() ->
+        Optional.of(cluster.report().nodes())
+            .filter(all -> all.stream().allMatch(node -> node.appliedIndex() >= committed)));
   }
 
   private Optional<NodeReport> leader() {

@@ -91,19 +91,17 @@ public final class RecordingsController {
   }
 
   public void setTitle(Path recording, String title) {
-    runInBackground(
-        () -> {
-          recordings.setTitle(recording, title);
-          return Text.of(RecordingMsg.ENTITLED, name(recording));
-        });
+    runInBackground(() -> {
+      recordings.setTitle(recording, title);
+      return Text.of(RecordingMsg.ENTITLED, name(recording));
+    });
   }
 
   public void delete(Path recording) {
-    runInBackground(
-        () -> {
-          recordings.delete(recording);
-          return Text.of(RecordingMsg.WAS_DELETED, name(recording));
-        });
+    runInBackground(() -> {
+      recordings.delete(recording);
+      return Text.of(RecordingMsg.WAS_DELETED, name(recording));
+    });
   }
 
   public void export(Path recording, Path to) {
@@ -116,34 +114,31 @@ public final class RecordingsController {
   public void writeReport(Path recording, ReportFormat format, Language language, Path to) {
     note = Text.of(RecordingMsg.REPORT_BEING_MADE);
     onChange.run();
-    runInBackground(
-        () -> {
-          if (OutputKind.isSameFile(recording, to) || !format.kind().canOverwrite(to)) {
-            throw new FileAlreadyExistsException(to.toString());
-          }
-          String report =
-              format.write(
-                  RunReader.read(recording), Messages.of(language), CsvSeparator.ofRegion());
-          Files.writeString(to, format.filePrefix() + report);
-          return Text.of(RecordingMsg.REPORT_MADE, to.toString());
-        });
+    runInBackground(() -> {
+      if (OutputKind.isSameFile(recording, to) || !format.kind().canOverwrite(to)) {
+        throw new FileAlreadyExistsException(to.toString());
+      }
+      String report =
+          format.write(RunReader.read(recording), Messages.of(language), CsvSeparator.ofRegion());
+      Files.writeString(to, format.filePrefix() + report);
+      return Text.of(RecordingMsg.REPORT_MADE, to.toString());
+    });
   }
 
   private void runInBackground(RecordingTask work) {
-    background.execute(
-        () -> {
-          Text said;
-          try {
-            said = work.run();
-          } catch (FileAlreadyExistsException e) {
-            log.debug("Not overwritten", e);
-            said = Text.of(RecordingMsg.IS_THERE, String.valueOf(e.getFile()));
-          } catch (IOException e) {
-            log.warn("Work on a recording failed", e);
-            said = Text.of(RecordingMsg.FAILED, FileErrorText.of(e));
-          }
-          publishResult(said);
-        });
+    background.execute(() -> {
+      Text said;
+      try {
+        said = work.run();
+      } catch (FileAlreadyExistsException e) {
+        log.debug("Not overwritten", e);
+        said = Text.of(RecordingMsg.IS_THERE, String.valueOf(e.getFile()));
+      } catch (IOException e) {
+        log.warn("Work on a recording failed", e);
+        said = Text.of(RecordingMsg.FAILED, FileErrorText.of(e));
+      }
+      publishResult(said);
+    });
   }
 
   private void publishResult(Text said) {
@@ -163,14 +158,13 @@ public final class RecordingsController {
     List<String> lost = gone;
     Optional<Text> warning = over;
     Text last = text;
-    uiThread.execute(
-        () -> {
-          listed = found;
-          deleted = lost;
-          limitWarning = warning;
-          note = last;
-          onChange.run();
-        });
+    uiThread.execute(() -> {
+      listed = found;
+      deleted = lost;
+      limitWarning = warning;
+      note = last;
+      onChange.run();
+    });
   }
 
   private static String name(Path recording) {

@@ -39,12 +39,11 @@ public record ClientHistory(
   /** The faults of a run, for the diagram. */
   public static List<FaultBand> faults(TimelineState timeline) {
     return timeline.faultsWithin(0, Long.MAX_VALUE).stream()
-        .map(
-            fault ->
-                new FaultBand(
-                    FaultKindNames.noun(fault.kindWord(), fault.targets()),
-                    fault.fromMicros(),
-                    fault.toMicros()))
+        .map(fault ->
+            new FaultBand(
+                FaultKindNames.noun(fault.kindWord(), fault.targets()),
+                fault.fromMicros(),
+                fault.toMicros()))
         .toList();
   }
 }

@@ -141,10 +141,8 @@ public record ConflictLayout(int width, List<Lane> lanes, List<Band> bands, List
       return new ConflictLayout(
           width,
           lanes.entrySet().stream()
-              .map(
-                  lane ->
-                      new Lane(
-                          toPlainText(ConflictFormatter.laneName(lane.getKey())), lane.getValue()))
+              .map(lane ->
+                  new Lane(toPlainText(ConflictFormatter.laneName(lane.getKey())), lane.getValue()))
               .toList(),
           bands,
           ticks(width));

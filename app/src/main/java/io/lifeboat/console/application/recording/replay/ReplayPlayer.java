@@ -128,23 +128,21 @@ public final class ReplayPlayer implements AutoCloseable {
 
   /** Plays from the current moment, or from the start when it is at the end. */
   public void play() {
-    runLocked(
-        () -> {
-          long from = currentMicros();
-          boolean over = index.progress().complete() && from >= index.progress().endMicros();
-          playing = true;
-          setAnchor(over ? 0 : from);
-          // Playing from the current position needs no new state.
-          targetMicros = takenMicros == anchorMicros ? null : anchorMicros;
-        });
+    runLocked(() -> {
+      long from = currentMicros();
+      boolean over = index.progress().complete() && from >= index.progress().endMicros();
+      playing = true;
+      setAnchor(over ? 0 : from);
+      // Playing from the current position needs no new state.
+      targetMicros = takenMicros == anchorMicros ? null : anchorMicros;
+    });
   }
 
   public void pause() {
-    runLocked(
-        () -> {
-          playing = false;
-          toEnd = false;
-        });
+    runLocked(() -> {
+      playing = false;
+      toEnd = false;
+    });
   }
 
   public void toggle() {
@@ -156,11 +154,10 @@ public final class ReplayPlayer implements AutoCloseable {
   }
 
   public void setSpeed(ReplaySpeed next) {
-    runLocked(
-        () -> {
-          setAnchor(currentMicros());
-          speed = next;
-        });
+    runLocked(() -> {
+      setAnchor(currentMicros());
+      speed = next;
+    });
   }
 
   public void slowDown() {
@@ -173,94 +170,85 @@ public final class ReplayPlayer implements AutoCloseable {
 
   /** Moves to this moment, or the nearest available one. */
   public void seek(long micros) {
-    runLocked(
-        () -> {
-          toEnd = false;
-          goTo(micros);
-        });
+    runLocked(() -> {
+      toEnd = false;
+      goTo(micros);
+    });
   }
 
   /** Moves to the first interesting moment, when the first leader was ready. */
   public void seekToFirstLeader() {
-    runLocked(
-        () -> {
-          isFirstFrame = true;
-          targetMicros = null;
-        });
+    runLocked(() -> {
+      isFirstFrame = true;
+      targetMicros = null;
+    });
   }
 
   /** Moves forwards or backwards by this time. */
   public void seekBy(long micros) {
-    runLocked(
-        () -> {
-          toEnd = false;
-          goTo(currentMicros() + micros);
-        });
+    runLocked(() -> {
+      toEnd = false;
+      goTo(currentMicros() + micros);
+    });
   }
 
   /** Moves to the last moment, and stays at the end while more is read. */
   public void seekToEnd() {
-    runLocked(
-        () -> {
-          playing = false;
-          toEnd = true;
-          goTo(index.progress().endMicros());
-        });
+    runLocked(() -> {
+      playing = false;
+      toEnd = true;
+      goTo(index.progress().endMicros());
+    });
   }
 
   /** Moves to the next event, if there is one. */
   public boolean nextEvent() {
     LongColumn all = index.eventTimes();
-    return stopAt(
-        now -> {
-          int next = all.countUpTo(now, all.size());
-          return next < all.size() ? all.get(next) : -1;
-        });
+    return stopAt(now -> {
+      int next = all.countUpTo(now, all.size());
+      return next < all.size() ? all.get(next) : -1;
+    });
   }
 
   /** Moves to the previous event, if there is one. */
   public boolean previousEvent() {
     LongColumn all = index.eventTimes();
-    return stopAt(
-        now -> {
-          int before = all.countUpTo(now - 1, all.size()) - 1;
-          return before >= 0 ? all.get(before) : -1;
-        });
+    return stopAt(now -> {
+      int before = all.countUpTo(now - 1, all.size()) - 1;
+      return before >= 0 ? all.get(before) : -1;
+    });
   }
 
   /** Moves to the next landmark of this kind, if there is one. */
   public boolean next(Kind kind) {
-    return stopAt(
-        now ->
-            landmarks().stream()
-                .filter(mark -> mark.kind() == kind && mark.atMicros() > now)
-                .mapToLong(Landmark::atMicros)
-                .findFirst()
-                .orElse(-1));
+    return stopAt(now ->
+        landmarks().stream()
+            .filter(mark -> mark.kind() == kind && mark.atMicros() > now)
+            .mapToLong(Landmark::atMicros)
+            .findFirst()
+            .orElse(-1));
   }
 
   /** Moves to the previous landmark of this kind, if there is one. */
   public boolean previous(Kind kind) {
-    return stopAt(
-        now ->
-            landmarks().stream()
-                .filter(mark -> mark.kind() == kind && mark.atMicros() < now)
-                .mapToLong(Landmark::atMicros)
-                .max()
-                .orElse(-1));
+    return stopAt(now ->
+        landmarks().stream()
+            .filter(mark -> mark.kind() == kind && mark.atMicros() < now)
+            .mapToLong(Landmark::atMicros)
+            .max()
+            .orElse(-1));
   }
 
   private boolean stopAt(ToLongFunction<Long> where) {
     long[] found = {-1};
-    runLocked(
-        () -> {
-          found[0] = where.applyAsLong(currentMicros());
-          if (found[0] >= 0) {
-            playing = false;
-            toEnd = false;
-            goTo(found[0]);
-          }
-        });
+    runLocked(() -> {
+      found[0] = where.applyAsLong(currentMicros());
+      if (found[0] >= 0) {
+        playing = false;
+        toEnd = false;
+        goTo(found[0]);
+      }
+    });
     return found[0] >= 0;
   }
 
@@ -292,19 +280,18 @@ public final class ReplayPlayer implements AutoCloseable {
     runLocked(() -> notes = next);
     Thread.ofVirtual()
         .name("replay-notes")
-        .start(
-            () -> {
-              lock.lock();
-              try {
-                notes.save(file);
-                notesProblem = null;
-              } catch (IOException e) {
-                log.warn("The notes beside {} cannot be kept", file.getFileName(), e);
-                notesProblem = FileErrorText.of(e);
-              } finally {
-                lock.unlock();
-              }
-            });
+        .start(() -> {
+          lock.lock();
+          try {
+            notes.save(file);
+            notesProblem = null;
+          } catch (IOException e) {
+            log.warn("The notes beside {} cannot be kept", file.getFileName(), e);
+            notesProblem = FileErrorText.of(e);
+          } finally {
+            lock.unlock();
+          }
+        });
   }
 
   private void readNotes() {

@@ -24,15 +24,14 @@ final class BackgroundTask {
    */
   <T> BackgroundTask(ThreadFactory threads, Supplier<T> work, Consumer<@Nullable T> onEnd) {
     thread =
-        threads.newThread(
-            () -> {
-              T result = null;
-              try {
-                result = work.get();
-              } finally {
-                onEnd.accept(result);
-              }
-            });
+        threads.newThread(() -> {
+          T result = null;
+          try {
+            result = work.get();
+          } finally {
+            onEnd.accept(result);
+          }
+        });
   }
 
   void start() {

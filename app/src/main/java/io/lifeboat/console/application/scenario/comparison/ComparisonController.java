@@ -100,10 +100,9 @@ public final class ComparisonController {
     shown = null;
     note = null;
     progress = new Progress(order, 1, false);
-    start(
-        () ->
-            new ComparisonSeries(runner, order)
-                .run(number -> uiThread.execute(() -> onRunStarted(number)), this::publish));
+    start(() ->
+        new ComparisonSeries(runner, order)
+            .run(number -> uiThread.execute(() -> onRunStarted(number)), this::publish));
   }
 
   /** Cancels the current run. Earlier results are kept. */
@@ -128,12 +127,11 @@ public final class ComparisonController {
   /** Called on the task's thread. */
   private void publish(ComparisonReport next) {
     ComparisonResults results = ComparisonResults.of(next);
-    uiThread.execute(
-        () -> {
-          report = next;
-          shown = results;
-          onChange.run();
-        });
+    uiThread.execute(() -> {
+      report = next;
+      shown = results;
+      onChange.run();
+    });
   }
 
   // Files
@@ -143,16 +141,15 @@ public final class ComparisonController {
     if (isBusy()) {
       return;
     }
-    start(
-        () -> {
-          try {
-            publish(ReportFiles.read(file));
-            return new Note(Text.of(ComparisonMsg.NOTE_OPENED, ReportFiles.name(file)), false);
-          } catch (RefusedFileException e) {
-            log.debug("Refused: {}", file, e);
-            return new Note(e.refusalReason(), true);
-          }
-        });
+    start(() -> {
+      try {
+        publish(ReportFiles.read(file));
+        return new Note(Text.of(ComparisonMsg.NOTE_OPENED, ReportFiles.name(file)), false);
+      } catch (RefusedFileException e) {
+        log.debug("Refused: {}", file, e);
+        return new Note(e.refusalReason(), true);
+      }
+    });
   }
 
   /** Saves the current result, unless a task is in progress. */
@@ -161,16 +158,15 @@ public final class ComparisonController {
     if (isBusy() || saved == null) {
       return;
     }
-    start(
-        () -> {
-          try {
-            Path written = ReportFiles.write(saved, file);
-            return new Note(Text.of(ComparisonMsg.NOTE_SAVED, ReportFiles.name(written)), false);
-          } catch (RefusedFileException e) {
-            log.debug("Not written: {}", file, e);
-            return new Note(e.refusalReason(), true);
-          }
-        });
+    start(() -> {
+      try {
+        Path written = ReportFiles.write(saved, file);
+        return new Note(Text.of(ComparisonMsg.NOTE_SAVED, ReportFiles.name(written)), false);
+      } catch (RefusedFileException e) {
+        log.debug("Not written: {}", file, e);
+        return new Note(e.refusalReason(), true);
+      }
+    });
   }
 
   // Work

@@ -64,18 +64,15 @@ public record RingTimeline(Algorithm algorithm, List<NodeSample> changes) {
   /** The reachable leader with the highest term at this time. */
   public Optional<NodeSample> leaderAt(long ms) {
     return nodesAt(ms).stream()
-        .filter(
-            node ->
-                node.role() == Role.LEADER && node.status() == NodeStatus.RUNNING && !node.cutOff())
+        .filter(node ->
+            node.role() == Role.LEADER && node.status() == NodeStatus.RUNNING && !node.cutOff())
         .max(Comparator.comparingLong(NodeSample::term));
   }
 
   public Text describeAt(long ms) {
     return leaderAt(ms)
-        .map(
-            leader ->
-                Text.of(
-                    leader.ready() ? PaxosMsg.RING_READY : PaxosMsg.RING_ELECTED, leader.node()))
+        .map(leader ->
+            Text.of(leader.ready() ? PaxosMsg.RING_READY : PaxosMsg.RING_ELECTED, leader.node()))
         .orElse(Text.of(PaxosMsg.RING_NO_LEADER));
   }
 }

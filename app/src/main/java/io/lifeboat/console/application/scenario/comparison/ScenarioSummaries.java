@@ -35,10 +35,9 @@ public final class ScenarioSummaries {
   private void read(Runnable onLoaded) {
     Map<String, ScenarioSummary> read = new LinkedHashMap<>();
     BuiltInScenarios.NAMES.forEach(name -> read.put(name, ScenarioSummary.of(name)));
-    uiThread.execute(
-        () -> {
-          summaries = read;
-          onLoaded.run();
-        });
+    uiThread.execute(() -> {
+      summaries = read;
+      onLoaded.run();
+    });
   }
 }

@@ -151,12 +151,11 @@ record AlarmConditionMonitor(
               : running.keySet();
       nextLinks
           .degradedUntil(after, linked)
-          .forEach(
-              (subject, until) -> {
-                collector.addUntil(key(subject), until);
-                NetworkGroups.cutTitle(subject, linked, after.cut())
-                    .ifPresent(title -> collector.setTitle(key(subject), title));
-              });
+          .forEach((subject, until) -> {
+            collector.addUntil(key(subject), until);
+            NetworkGroups.cutTitle(subject, linked, after.cut())
+                .ifPresent(title -> collector.setTitle(key(subject), title));
+          });
     }
     FailingRequests failing = after.service().failing();
     if (failing != null) {

@@ -104,10 +104,9 @@ final class AlarmGrouper {
     long uncounted =
         raised.stream()
             .skip(Math.max(0, raised.size() - all.recent()))
-            .filter(
-                span ->
-                    span.clearedMicros() <= healedMicros
-                        || raised.stream().anyMatch(other -> causes.isCause(other, span)))
+            .filter(span ->
+                span.clearedMicros() <= healedMicros
+                    || raised.stream().anyMatch(other -> causes.isCause(other, span)))
             .count();
     return all.recent() - (int) uncounted;
   }

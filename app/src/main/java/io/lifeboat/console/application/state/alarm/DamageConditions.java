@@ -53,11 +53,10 @@ public record DamageConditions(
     differing.forEach(node -> signals.addNodeCondition(AlarmKind.REPLICA_DIFFERS, node, true));
     repairFailed.forEach(node -> signals.addNodeCondition(AlarmKind.REPAIR_FAILED, node, true));
     signals.addClusterCondition(AlarmKind.CANNOT_TELL, cannotTell);
-    scannedMicros.forEach(
-        (node, at) ->
-            signals.addNodeCondition(
-                AlarmKind.SCRUB_OVERDUE,
-                node,
-                Long.valueOf(signals.afterRunningFor(at, OVERDUE_MICROS))));
+    scannedMicros.forEach((node, at) ->
+        signals.addNodeCondition(
+            AlarmKind.SCRUB_OVERDUE,
+            node,
+            Long.valueOf(signals.afterRunningFor(at, OVERDUE_MICROS))));
   }
 }

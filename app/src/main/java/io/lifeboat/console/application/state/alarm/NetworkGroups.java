@@ -78,11 +78,10 @@ final class NetworkGroups {
   /** Whether no request between these nodes and any of the others can be answered. */
   private static boolean areCut(Set<NodeId> some, Set<NodeId> others, Set<Link> cut) {
     return some.stream()
-        .allMatch(
-            a ->
-                others.stream()
-                    .filter(b -> !some.contains(b))
-                    .allMatch(b -> cut.contains(new Link(a, b)) || cut.contains(new Link(b, a))));
+        .allMatch(a ->
+            others.stream()
+                .filter(b -> !some.contains(b))
+                .allMatch(b -> cut.contains(new Link(a, b)) || cut.contains(new Link(b, a))));
   }
 
   /**

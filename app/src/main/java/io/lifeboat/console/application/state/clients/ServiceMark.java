@@ -67,14 +67,13 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
       steps.getLast().add(each);
     }
     return steps.stream()
-        .map(
-            step ->
-                new ServiceMark(
-                    step.getFirst().requestedAtMicros(),
-                    kindOf(step.getFirst().command()),
-                    step.size() == 1
-                        ? CommandText.of(step.getFirst().command(), state).name()
-                        : CommandText.name(step.stream().map(LoggedCommand::command).toList())));
+        .map(step ->
+            new ServiceMark(
+                step.getFirst().requestedAtMicros(),
+                kindOf(step.getFirst().command()),
+                step.size() == 1
+                    ? CommandText.of(step.getFirst().command(), state).name()
+                    : CommandText.name(step.stream().map(LoggedCommand::command).toList())));
   }
 
   private static boolean isSameStep(LoggedCommand earlier, LoggedCommand later) {
@@ -127,12 +126,10 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
             .orElse(Long.MAX_VALUE);
     return state.degradation().gateway().flips().stream()
         .filter(flip -> !flip.isByOperator() && flip.atMicros() > started)
-        .flatMap(
-            flip ->
-                Optional.ofNullable(flip.turnedOn()).stream()
-                    .map(
-                        degradeSwitch ->
-                            Text.of(ClientsMsg.MARK_POLICY, DegradationFormatter.of(degradeSwitch)))
-                    .map(label -> new ServiceMark(flip.atMicros(), Kind.POLICY, label)));
+        .flatMap(flip ->
+            Optional.ofNullable(flip.turnedOn()).stream()
+                .map(degradeSwitch ->
+                    Text.of(ClientsMsg.MARK_POLICY, DegradationFormatter.of(degradeSwitch)))
+                .map(label -> new ServiceMark(flip.atMicros(), Kind.POLICY, label)));
   }
 }

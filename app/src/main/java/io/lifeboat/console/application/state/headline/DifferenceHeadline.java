@@ -60,14 +60,13 @@ final class DifferenceHeadline {
             : detection.keys().stream()
                 .filter(keys -> keys.node().equals(node) && !keys.differences().isEmpty())
                 .findFirst()
-                .map(
-                    keys ->
-                        keys.total() == 1
-                            ? Text.of(
-                                HeadlineMsg.DIFFERS_IN_KEY,
-                                node,
-                                shorten(keys.differences().getFirst().key()))
-                            : Text.of(HeadlineMsg.DIFFERS_IN_KEYS, node, keys.total()))
+                .map(keys ->
+                    keys.total() == 1
+                        ? Text.of(
+                            HeadlineMsg.DIFFERS_IN_KEY,
+                            node,
+                            shorten(keys.differences().getFirst().key()))
+                        : Text.of(HeadlineMsg.DIFFERS_IN_KEYS, node, keys.total()))
                 .orElseGet(() -> Text.of(HeadlineMsg.DIFFERS, node));
     List<NodeId> others =
         difference.groups().stream()

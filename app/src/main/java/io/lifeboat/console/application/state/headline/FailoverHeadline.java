@@ -75,11 +75,10 @@ final class FailoverHeadline {
                   .map(name -> Text.of(HeadlineMsg.LOST_DURING, lost, name));
           default -> Optional.empty();
         };
-    return special.orElseGet(
-        () ->
-            Text.of(
-                isHandingOver(failover, state) ? HeadlineMsg.HANDING_OVER : causeMessage(failover),
-                lost));
+    return special.orElseGet(() ->
+        Text.of(
+            isHandingOver(failover, state) ? HeadlineMsg.HANDING_OVER : causeMessage(failover),
+            lost));
   }
 
   /** A stop, a restart and a transfer count from their request, when nothing has happened yet. */

@@ -185,11 +185,10 @@ public record Headline(
           isNews ? news.situation : leaderless.get(), news.atMicros, true, news.suspect);
     }
     return ProblemHeadline.ofFewCopies(state, news)
-        .or(
-            () ->
-                DifferenceHeadline.of(state)
-                    .or(() -> TrafficHeadline.ofOverload(state))
-                    .filter(problem -> !isNews || !news.interrupts(problem)))
+        .or(() ->
+            DifferenceHeadline.of(state)
+                .or(() -> TrafficHeadline.ofOverload(state))
+                .filter(problem -> !isNews || !news.interrupts(problem)))
         .orElseGet(() -> isNews ? news : ofWorstProblem(state).unlessCutOff(state));
   }
 
@@ -202,18 +201,16 @@ public record Headline(
 
   private static Headline ofWorstProblem(ConsoleState state) {
     return ProblemHeadline.ofAlarm(state, AlarmPriority.HIGH)
-        .or(
-            () ->
-                state.ledger().damage().reversed().stream()
-                    .findFirst()
-                    .map(damage -> ofDamage(damage, state)))
+        .or(() ->
+            state.ledger().damage().reversed().stream()
+                .findFirst()
+                .map(damage -> ofDamage(damage, state)))
         .or(() -> ProblemHeadline.ofAlarm(state, AlarmPriority.LOW))
-        .or(
-            () ->
-                state.timeline().faultsWithin(state.nowMicros(), Long.MAX_VALUE).reversed().stream()
-                    .filter(fault -> fault.toMicros() == null)
-                    .findFirst()
-                    .map(fault -> ofFault(fault, state)))
+        .or(() ->
+            state.timeline().faultsWithin(state.nowMicros(), Long.MAX_VALUE).reversed().stream()
+                .filter(fault -> fault.toMicros() == null)
+                .findFirst()
+                .map(fault -> ofFault(fault, state)))
         .or(() -> TrafficHeadline.ofDegradation(state))
         .orElseGet(() -> ofNormalState(state));
   }
@@ -396,10 +393,9 @@ public record Headline(
       Optional<ClusterEvent> recovery =
           state.events().reversed().stream()
               .takeWhile(each -> each.atMicros() > event.atMicros() - UNRELATED_MICROS)
-              .filter(
-                  each ->
-                      each.explanation().key() == DetectionMsg.QUORUM_RECOVERED_WHY
-                          && Objects.equals(each.cause(), event.cause()))
+              .filter(each ->
+                  each.explanation().key() == DetectionMsg.QUORUM_RECOVERED_WHY
+                      && Objects.equals(each.cause(), event.cause()))
               .findFirst();
       if (recovery.isPresent()) {
         return new Headline(
@@ -415,11 +411,10 @@ public record Headline(
       boolean isNew =
           !hasRunBefore(event, state)
               || state.commands().stream()
-                  .anyMatch(
-                      asked ->
-                          asked.id().equals(event.cause())
-                              && (asked.command() instanceof OperatorCommand.AddNode
-                                  || asked.command() instanceof OperatorCommand.ReplaceNode));
+                  .anyMatch(asked ->
+                      asked.id().equals(event.cause())
+                          && (asked.command() instanceof OperatorCommand.AddNode
+                              || asked.command() instanceof OperatorCommand.ReplaceNode));
       what =
           Text.of(
               isNew ? HeadlineMsg.NODE_JOINS : HeadlineMsg.NODE_RUNS, what.arguments().getFirst());
@@ -480,10 +475,9 @@ public record Headline(
     return state.droppedEventCount() > 0
         || state.events().stream()
             .takeWhile(event -> event.sequence() < start.sequence())
-            .anyMatch(
-                event ->
-                    event.title().key() == FactsMsg.NODE_STARTED
-                        && event.nodes().equals(start.nodes()));
+            .anyMatch(event ->
+                event.title().key() == FactsMsg.NODE_STARTED
+                    && event.nodes().equals(start.nodes()));
   }
 
   /** Whether the node started with the cluster, and not after a failure. */
@@ -492,11 +486,10 @@ public record Headline(
         && state.droppedEventCount() == 0
         && state.events().stream()
             .takeWhile(event -> event.sequence() < start.sequence())
-            .noneMatch(
-                event ->
-                    event.title().equals(start.title())
-                        || (event.category() == Category.PROCESS
-                            && event.severity() == Severity.ABNORMAL));
+            .noneMatch(event ->
+                event.title().equals(start.title())
+                    || (event.category() == Category.PROCESS
+                        && event.severity() == Severity.ABNORMAL));
   }
 
   private static Optional<Text> describeIsolation(ClusterEvent event, ConsoleState state) {

@@ -47,9 +47,8 @@ final class ProblemHeadline {
         .filter(
             line -> !line.key().kind().isAboutClients() && line.priority().compareTo(least) >= 0)
         .max(Comparator.comparing(AlarmLine::priority))
-        .map(
-            line ->
-                new Headline(
-                    Text.of(HeadlineMsg.PROBLEM, line.title()), line.raisedMicros(), true, null));
+        .map(line ->
+            new Headline(
+                Text.of(HeadlineMsg.PROBLEM, line.title()), line.raisedMicros(), true, null));
   }
 }

@@ -28,13 +28,12 @@ final class ServiceHeadline {
   /** Who leads, for a headline without an event. */
   static Text describeLeader(ConsoleState state) {
     return describeObstacle(state)
-        .orElseGet(
-            () ->
-                Text.of(
-                    HeadlineMsg.NORMAL,
-                    leader(state),
-                    runningCount(state),
-                    state.members().all().size()));
+        .orElseGet(() ->
+            Text.of(
+                HeadlineMsg.NORMAL,
+                leader(state),
+                runningCount(state),
+                state.members().all().size()));
   }
 
   private static NodeId leader(ConsoleState state) {
@@ -67,21 +66,17 @@ final class ServiceHeadline {
 
   static Optional<Text> describeObstacle(ConsoleState state) {
     return describeMissingLeader(state)
-        .or(
-            () ->
-                Optional.of(leader(state))
-                    .filter(leader -> isCutFromClients(leader, state))
-                    .map(leader -> Text.of(HeadlineMsg.CLIENTS_CUT, leader)));
+        .or(() ->
+            Optional.of(leader(state))
+                .filter(leader -> isCutFromClients(leader, state))
+                .map(leader -> Text.of(HeadlineMsg.CLIENTS_CUT, leader)));
   }
 
   /** An event and its consequence, unless the sentence about the clients says that. */
   static Text withEffect(Text event, ConsoleState state) {
     return describeObstacle(state)
-        .or(
-            () ->
-                ClientsHeadline.isKnown(state)
-                    ? Optional.empty()
-                    : Optional.of(describeMargin(state)))
+        .or(() ->
+            ClientsHeadline.isKnown(state) ? Optional.empty() : Optional.of(describeMargin(state)))
         .map(effect -> Wording.joinSentences(event, effect))
         .orElse(event);
   }

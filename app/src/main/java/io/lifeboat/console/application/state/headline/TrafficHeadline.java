@@ -34,23 +34,21 @@ final class TrafficHeadline {
     return state
         .ledger()
         .overload()
-        .map(
-            fault -> {
-              Text cause =
-                  state
-                      .overload()
-                      .map(load -> describeLoad(load.factor(), state))
-                      .orElse(Text.of(HeadlineMsg.OVERLOAD_LIMITED));
-              return new Headline(cause, fault.sinceMicros(), true, null, cause);
-            });
+        .map(fault -> {
+          Text cause =
+              state
+                  .overload()
+                  .map(load -> describeLoad(load.factor(), state))
+                  .orElse(Text.of(HeadlineMsg.OVERLOAD_LIMITED));
+          return new Headline(cause, fault.sinceMicros(), true, null, cause);
+        });
   }
 
   private static Text describeLoad(double factor, ConsoleState state) {
     return TrafficSummary.of(state)
         .filter(TrafficSummary::hasRetries)
-        .map(
-            traffic ->
-                Text.of(HeadlineMsg.OVERLOAD_RETRIES, factor, factor * traffic.retryFactor()))
+        .map(traffic ->
+            Text.of(HeadlineMsg.OVERLOAD_RETRIES, factor, factor * traffic.retryFactor()))
         .orElse(Text.of(HeadlineMsg.OVERLOAD, factor));
   }
 
@@ -65,10 +63,8 @@ final class TrafficHeadline {
     List<Text> switchesOn =
         Stream.of(DegradeSwitch.values())
             .filter(degradation::isOn)
-            .filter(
-                each ->
-                    each != DegradeSwitch.QUEUE_WRITES
-                        || !CustomerExperience.queuesNoCheckouts(state))
+            .filter(each ->
+                each != DegradeSwitch.QUEUE_WRITES || !CustomerExperience.queuesNoCheckouts(state))
             .map(DegradationFormatter::of)
             .toList();
     Text how =

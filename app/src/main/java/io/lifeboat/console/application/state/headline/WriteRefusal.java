@@ -97,10 +97,8 @@ public enum WriteRefusal {
     if (isForced
         || writes.stream()
             .filter(WriteRefusal::isRefused)
-            .anyMatch(
-                each ->
-                    each.cause() == TreatmentCause.SWITCH
-                        || each.cause() == TreatmentCause.LEVEL)) {
+            .anyMatch(each ->
+                each.cause() == TreatmentCause.SWITCH || each.cause() == TreatmentCause.LEVEL)) {
       return Optional.of(OPERATOR);
     }
     // For a moment after an election, the table is still the one for a cluster without a leader.

@@ -45,11 +45,10 @@ public enum CommandKey {
   /** The key for a word such as "slow-disk", or for the name of a constant. */
   public CommandMsg of(String word) {
     return find(word)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "commands.properties lacks the key "
-                        + constantOf(word).toLowerCase(Locale.ROOT).replace('_', '-')));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "commands.properties lacks the key "
+                    + constantOf(word).toLowerCase(Locale.ROOT).replace('_', '-')));
   }
 
   Optional<CommandMsg> find(String word) {

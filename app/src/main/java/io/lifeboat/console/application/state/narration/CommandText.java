@@ -129,17 +129,16 @@ public record CommandText(Text name, Text request) {
     List<Object> shown = new ArrayList<>();
     Arguments.of(command)
         .values()
-        .forEach(
-            (name, value) -> {
-              if (value instanceof NodeId node) {
-                shown.add(Wording.of(node));
-              } else if (value instanceof String key && name.equals("key")) {
-                shown.add(PlainLine.abbreviate(key));
-              } else if (value instanceof String
-                  || (value instanceof Number && !name.equals(Arguments.DURATION))) {
-                shown.add(value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (value instanceof NodeId node) {
+            shown.add(Wording.of(node));
+          } else if (value instanceof String key && name.equals("key")) {
+            shown.add(PlainLine.abbreviate(key));
+          } else if (value instanceof String
+              || (value instanceof Number && !name.equals(Arguments.DURATION))) {
+            shown.add(value);
+          }
+        });
     return shown;
   }
 

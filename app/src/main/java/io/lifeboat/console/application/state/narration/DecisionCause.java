@@ -65,15 +65,14 @@ public final class DecisionCause {
   /** "the queue went from 198 to 231 requests", "no leader is known". */
   private static List<Text> describeChanges(DecisionBasis basis, Health before) {
     return basis.inputs().stream()
-        .map(
-            input ->
-                isCondition(input)
-                    ? describeValue(input, basis.after())
-                    : Text.of(
-                        DegradationMsg.INPUT_WENT,
-                        INPUTS.text(input),
-                        describeValue(input, before),
-                        describeValue(input, basis.after())))
+        .map(input ->
+            isCondition(input)
+                ? describeValue(input, basis.after())
+                : Text.of(
+                    DegradationMsg.INPUT_WENT,
+                    INPUTS.text(input),
+                    describeValue(input, before),
+                    describeValue(input, basis.after())))
         .toList();
   }
 
@@ -83,12 +82,11 @@ public final class DecisionCause {
    */
   public static List<Text> describeInputs(DecisionBasis basis, Health now) {
     return basis.inputs().stream()
-        .map(
-            input ->
-                isCondition(input)
-                        && describeValue(input, now).equals(describeValue(input, basis.after()))
-                    ? describeValue(input, now)
-                    : Text.of(DegradationMsg.REACTS_TO, INPUTS.text(input)))
+        .map(input ->
+            isCondition(input)
+                    && describeValue(input, now).equals(describeValue(input, basis.after()))
+                ? describeValue(input, now)
+                : Text.of(DegradationMsg.REACTS_TO, INPUTS.text(input)))
         .toList();
   }
 

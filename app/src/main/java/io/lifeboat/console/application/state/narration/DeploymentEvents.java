@@ -77,14 +77,13 @@ public final class DeploymentEvents {
         .filter(node -> node.value().equals(context.record().observer()))
         .findFirst()
         .flatMap(around::clockOf)
-        .map(
-            clock ->
-                event.withExplanation(
-                    Text.of(
-                        DeploymentMsg.TIME_UNCERTAIN,
-                        event.explanation(),
-                        clock.host(),
-                        clock.errorMicros() / 1_000.0)))
+        .map(clock ->
+            event.withExplanation(
+                Text.of(
+                    DeploymentMsg.TIME_UNCERTAIN,
+                    event.explanation(),
+                    clock.host(),
+                    clock.errorMicros() / 1_000.0)))
         .orElse(event);
   }
 }

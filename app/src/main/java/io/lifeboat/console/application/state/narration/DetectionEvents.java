@@ -154,11 +154,10 @@ final class DetectionEvents {
         .withCauses(
             context
                 .commandAsCause()
-                .withLast(
-                    reported ->
-                        (reported.fact() instanceof Fact.DamageFound d && d.node().equals(f.node()))
-                            || (reported.fact() instanceof Fact.ReplicasDiffer r
-                                && r.suspects().contains(f.node()))));
+                .withLast(reported ->
+                    (reported.fact() instanceof Fact.DamageFound d && d.node().equals(f.node()))
+                        || (reported.fact() instanceof Fact.ReplicasDiffer r
+                            && r.suspects().contains(f.node()))));
   }
 
   private static Severity severity(RepairPhase phase) {

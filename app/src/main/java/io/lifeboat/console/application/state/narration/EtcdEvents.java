@@ -97,18 +97,17 @@ final class EtcdEvents {
   static List<EventText> versionChanges(ExternalState before, Fact.VersionsObserved f) {
     List<EventText> events = new ArrayList<>();
     f.members()
-        .forEach(
-            (node, version) -> {
-              String was = before.memberVersions().getOrDefault(node, version);
-              if (!was.equals(version)) {
-                events.add(
-                    EventText.process(
-                        node,
-                        ClusterEvent.Severity.NOTICE,
-                        Text.of(EtcdMsg.MEMBER_VERSION, node, version, was),
-                        Text.of(EtcdMsg.MEMBER_VERSION_WHY)));
-              }
-            });
+        .forEach((node, version) -> {
+          String was = before.memberVersions().getOrDefault(node, version);
+          if (!was.equals(version)) {
+            events.add(
+                EventText.process(
+                    node,
+                    ClusterEvent.Severity.NOTICE,
+                    Text.of(EtcdMsg.MEMBER_VERSION, node, version, was),
+                    Text.of(EtcdMsg.MEMBER_VERSION_WHY)));
+          }
+        });
     String was = before.clusterVersion();
     String version = f.cluster();
     if (was != null && version != null && !was.equals(version)) {

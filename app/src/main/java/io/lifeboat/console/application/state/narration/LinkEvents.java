@@ -85,10 +85,9 @@ final class LinkEvents {
         .withCauses(
             context
                 .commandAsCause()
-                .withLast(
-                    reported ->
-                        reported.fact() instanceof Fact.FaultChanged
-                            && Objects.equals(reported.record().cause(), context.record().cause())))
+                .withLast(reported ->
+                    reported.fact() instanceof Fact.FaultChanged
+                        && Objects.equals(reported.record().cause(), context.record().cause())))
         .withGroup(group);
   }
 

@@ -30,9 +30,8 @@ public final class Narrator {
       events.add(new NarratedEvent(toStandaloneEvent(narration, record, own), false));
     }
     derivedEvents(context)
-        .forEach(
-            event ->
-                events.add(new NarratedEvent(toStandaloneEvent(narration, record, event), true)));
+        .forEach(event ->
+            events.add(new NarratedEvent(toStandaloneEvent(narration, record, event), true)));
     return events;
   }
 

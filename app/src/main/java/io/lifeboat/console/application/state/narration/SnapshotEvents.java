@@ -91,15 +91,14 @@ final class SnapshotEvents {
     return context.before().logs().transfers().values().stream()
         .filter(each -> now - each.sinceMicros() >= LONG_MICROS)
         .min(java.util.Comparator.comparingLong(SnapshotTransfer::sinceMicros))
-        .map(
-            each ->
-                createEvent(
-                    each,
-                    Text.of(
-                        FactsMsg.SNAPSHOT_UNFINISHED,
-                        each.from(),
-                        each.to(),
-                        (now - each.sinceMicros()) / MICROS_PER_SECOND)));
+        .map(each ->
+            createEvent(
+                each,
+                Text.of(
+                    FactsMsg.SNAPSHOT_UNFINISHED,
+                    each.from(),
+                    each.to(),
+                    (now - each.sinceMicros()) / MICROS_PER_SECOND)));
   }
 
   private static EventText createEvent(SnapshotTransfer transfer, Text title) {

@@ -111,12 +111,11 @@ final class AlarmDataExtractor {
     }
     return safety.judgements().stream()
         .filter(result -> result.verdict() == SafetyState.Verdict.BROKEN)
-        .map(
-            result ->
-                new ViolatedProperty(
-                    EnumNames.kebabCase(result.property()),
-                    Wording.of(result.property()),
-                    result.evidence()))
+        .map(result ->
+            new ViolatedProperty(
+                EnumNames.kebabCase(result.property()),
+                Wording.of(result.property()),
+                result.evidence()))
         .toList();
   }
 
@@ -180,15 +179,14 @@ final class AlarmDataExtractor {
     }
     return alarms
         .find(act.alarm())
-        .map(
-            key ->
-                switch (act.act()) {
-                  case ACKNOWLEDGE -> new AlarmAction.Acknowledge(key);
-                  case DISMISS -> new AlarmAction.Dismiss(key);
-                  case SHELVE ->
-                      new AlarmAction.Shelve(key, ShelvingPeriod.ofMinutes(act.shelveMinutes()));
-                  case UNSHELVE -> new AlarmAction.Unshelve(key);
-                })
+        .map(key ->
+            switch (act.act()) {
+              case ACKNOWLEDGE -> new AlarmAction.Acknowledge(key);
+              case DISMISS -> new AlarmAction.Dismiss(key);
+              case SHELVE ->
+                  new AlarmAction.Shelve(key, ShelvingPeriod.ofMinutes(act.shelveMinutes()));
+              case UNSHELVE -> new AlarmAction.Unshelve(key);
+            })
         .orElse(null);
   }
 

@@ -53,9 +53,8 @@ final class DegradationAlarms {
     return gateway
         .latest()
         .flatMap(last -> TrafficSummary.of(gateway, last.atMicros()))
-        .filter(
-            traffic ->
-                traffic.sum(each -> each.priority() != RequestPriority.CRITICAL).served() > 0)
+        .filter(traffic ->
+            traffic.sum(each -> each.priority() != RequestPriority.CRITICAL).served() > 0)
         .isPresent();
   }
 
@@ -63,14 +62,13 @@ final class DegradationAlarms {
     List<OverrideExpiry> ends = new ArrayList<>();
     degradation
         .switches()
-        .forEach(
-            (degradeSwitch, turned) -> {
-              Long until = turned.untilMicros();
-              if (turned.isForced() && until != null) {
-                String id = EnumNames.kebabCase(degradeSwitch);
-                ends.add(new OverrideExpiry(id, DegradationFormatter.of(degradeSwitch), until));
-              }
-            });
+        .forEach((degradeSwitch, turned) -> {
+          Long until = turned.untilMicros();
+          if (turned.isForced() && until != null) {
+            String id = EnumNames.kebabCase(degradeSwitch);
+            ends.add(new OverrideExpiry(id, DegradationFormatter.of(degradeSwitch), until));
+          }
+        });
     LevelState level = degradation.level();
     if (level != null) {
       ServiceLevel chosen = level.chosen();

@@ -36,9 +36,8 @@ final class DetectionReducer {
     }
     damage
         .files()
-        .forEach(
-            (node, verdict) ->
-                draft.files = draft.files.with(node, before.filesOf(node).with(verdict)));
+        .forEach((node, verdict) ->
+            draft.files = draft.files.with(node, before.filesOf(node).with(verdict)));
     return draft.view();
   }
 
@@ -98,10 +97,9 @@ final class DetectionReducer {
   static DetectionState onReplicasAgree(DetectionState before, Fact.ReplicasAgree f) {
     boolean settled =
         before.damage().states().entrySet().stream()
-            .allMatch(
-                each ->
-                    each.getValue().integrity() == Integrity.INTACT
-                        || f.nodes().contains(each.getKey()));
+            .allMatch(each ->
+                each.getValue().integrity() == Integrity.INTACT
+                    || f.nodes().contains(each.getKey()));
     return settled ? withoutDifference(before) : before;
   }
 
@@ -177,12 +175,11 @@ final class DetectionReducer {
     return withBackups(
         detection,
         f.backups().stream()
-            .map(
-                each ->
-                    detection
-                        .backupNamed(each.name())
-                        .orElse(BackupState.of(each, f.beforeRestore().contains(each.name())))
-                        .sharedUpTo(f.sharedIndices().getOrDefault(each.name(), each.index())))
+            .map(each ->
+                detection
+                    .backupNamed(each.name())
+                    .orElse(BackupState.of(each, f.beforeRestore().contains(each.name())))
+                    .sharedUpTo(f.sharedIndices().getOrDefault(each.name(), each.index())))
             .toList());
   }
 

@@ -229,10 +229,9 @@ record FactRouter(StateBuilder builder) {
 
   private boolean isCausedByRestore() {
     return builder.commands.stream()
-        .anyMatch(
-            each ->
-                each.id().equals(builder.cause)
-                    && each.command() instanceof OperatorCommand.RestoreBackup);
+        .anyMatch(each ->
+            each.id().equals(builder.cause)
+                && each.command() instanceof OperatorCommand.RestoreBackup);
   }
 
   private void onExternalFact(Fact fact) {

@@ -23,26 +23,24 @@ final class GatewayFiguresMerger {
     List<ClassFigures> classes =
         Stream.concat(
                 later.classes().stream()
-                    .map(
-                        now ->
-                            earlier.classes().stream()
-                                .filter(was -> isSameClass(was, now))
-                                .findFirst()
-                                .map(was -> sum(was, now))
-                                .orElse(now)),
+                    .map(now ->
+                        earlier.classes().stream()
+                            .filter(was -> isSameClass(was, now))
+                            .findFirst()
+                            .map(was -> sum(was, now))
+                            .orElse(now)),
                 earlier.classes().stream()
                     .filter(
                         was -> later.classes().stream().noneMatch(now -> isSameClass(was, now))))
             .toList();
     List<PriorityFigures> priorities =
         later.priorities().stream()
-            .map(
-                now ->
-                    earlier.priorities().stream()
-                        .filter(was -> was.priority() == now.priority())
-                        .findFirst()
-                        .map(was -> sum(was, now))
-                        .orElse(now))
+            .map(now ->
+                earlier.priorities().stream()
+                    .filter(was -> was.priority() == now.priority())
+                    .findFirst()
+                    .map(was -> sum(was, now))
+                    .orElse(now))
             .toList();
     List<DueRequests> before = earlier.requests();
     List<DueRequests> after = later.requests();

@@ -35,10 +35,8 @@ final class StateConditions {
     all.addForEach(AlarmKind.SLOW_DISK, deployment.slowDisks());
     state
         .fullDisks()
-        .forEach(
-            full ->
-                all.add(
-                    AlarmKind.DISK_FULL, new AlarmSubject.Disk(full.node(), full.disk()), null));
+        .forEach(full ->
+            all.add(AlarmKind.DISK_FULL, new AlarmSubject.Disk(full.node(), full.disk()), null));
     all.addStoreAlarms(deployment.external().alarms());
     all.addCertificates(deployment.certificates());
     all.found.addAll(AlertConditions.of(state));

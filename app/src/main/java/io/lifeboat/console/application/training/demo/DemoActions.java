@@ -71,10 +71,9 @@ final class DemoActions {
 
     Optional<Outcome> outcome(ConsoleState state) {
       return state.commands().stream()
-          .filter(
-              each ->
-                  each.command().equals(RecordedValue.of(command))
-                      && each.requestedAtMicros() >= givenMicros)
+          .filter(each ->
+              each.command().equals(RecordedValue.of(command))
+                  && each.requestedAtMicros() >= givenMicros)
           .flatMap(each -> Stream.ofNullable(each.outcome()))
           .findFirst();
     }

@@ -115,10 +115,8 @@ public final class DemoParser {
     List<ObjectReader> teaching = written.stream().filter(part -> part.has(LESSON)).toList();
     teaching.stream()
         .skip(TalkLesson.MAX_COUNT)
-        .forEach(
-            part ->
-                part.report(
-                    part.place(LESSON), FileError.TOO_MANY_LESSONS.of(TalkLesson.MAX_COUNT)));
+        .forEach(part ->
+            part.report(part.place(LESSON), FileError.TOO_MANY_LESSONS.of(TalkLesson.MAX_COUNT)));
     List<Part> parts =
         written.stream().map(part -> readPart(part, nodes, !teaching.isEmpty())).toList();
     return new Demo(
@@ -176,12 +174,11 @@ public final class DemoParser {
         .results()
         .map(MatchResult::group)
         .filter(word -> !Demo.PLACEHOLDERS.contains(word))
-        .forEach(
-            word ->
-                part.report(
-                    part.place(SAY),
-                    FileError.UNKNOWN_WORD.of(word, SAY.name()),
-                    Alternatives.anyOf(Demo.PLACEHOLDERS)));
+        .forEach(word ->
+            part.report(
+                part.place(SAY),
+                FileError.UNKNOWN_WORD.of(word, SAY.name()),
+                Alternatives.anyOf(Demo.PLACEHOLDERS)));
     Condition until = part.word(UNTIL);
     Measure implied = hasLessons ? null : measureOf(until);
     return part.locate(

@@ -64,11 +64,8 @@ public final class SlowMotion {
   public static Optional<SlowMotion> of(
       ReplayPoint again, ConsoleState state, RecentFacts facts, long playMicros) {
     return RecentFacts.lastElection(state)
-        .flatMap(
-            last ->
-                facts
-                    .segmentAround(last)
-                    .map(segment -> of(again, last, state, segment, playMicros)));
+        .flatMap(last ->
+            facts.segmentAround(last).map(segment -> of(again, last, state, segment, playMicros)));
   }
 
   private static SlowMotion of(

@@ -336,12 +336,11 @@ public final class Talk {
         && state.service().leaderReady()
         && state.service().margin() >= 0
         && asked.commands.stream()
-            .allMatch(
-                command ->
-                    command instanceof NemesisCommand.KillNode kill
-                        && kill.durationMs() == 0
-                        && state.node(kill.node()).map(ObservedNode::status).orElse(null)
-                            == NodeStatus.KILLED);
+            .allMatch(command ->
+                command instanceof NemesisCommand.KillNode kill
+                    && kill.durationMs() == 0
+                    && state.node(kill.node()).map(ObservedNode::status).orElse(null)
+                        == NodeStatus.KILLED);
   }
 
   /** Goes to a part, counted from 1, or to the title card with 0. */

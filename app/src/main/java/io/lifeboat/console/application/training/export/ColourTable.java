@@ -62,10 +62,8 @@ final class ColourTable {
   /** The index of each pixel's colour. */
   byte[] index(Frame frame, int size) {
     byte[] pixels = new byte[size];
-    frame.forEachRun(
-        (start, length, rgb) ->
-            Arrays.fill(
-                pixels, start, start + length, indexes.computeIfAbsent(rgb, this::nearest)));
+    frame.forEachRun((start, length, rgb) ->
+        Arrays.fill(pixels, start, start + length, indexes.computeIfAbsent(rgb, this::nearest)));
     return pixels;
   }
 

@@ -44,15 +44,14 @@ final class IncidentDemo {
       List<Step> steps =
           scenario.steps().stream()
               .filter(step -> step.atMs() >= caption.atMs() && step.atMs() < toMs)
-              .map(
-                  step ->
-                      new Step(
-                          step.atMs() - caption.atMs(),
-                          step.word(),
-                          step.action(),
-                          step.expect(),
-                          step.expectValue(),
-                          step.when()))
+              .map(step ->
+                  new Step(
+                      step.atMs() - caption.atMs(),
+                      step.word(),
+                      step.action(),
+                      step.expect(),
+                      step.expectValue(),
+                      step.when()))
               .toList();
       long restMs = toMs - caption.atMs() - (steps.isEmpty() ? 0 : steps.getLast().atMs());
       parts.add(part(caption, steps, restMs + (caption.inRealTime() ? 0 : spareMs), null));
@@ -66,10 +65,8 @@ final class IncidentDemo {
         parts,
         seed ->
             DrillCluster.config(drill, seed)
-                .orElseThrow(
-                    () ->
-                        new IllegalArgumentException(
-                            "no policy " + drill.initialCluster().policy())),
+                .orElseThrow(() ->
+                    new IllegalArgumentException("no policy " + drill.initialCluster().policy())),
         Demo.Mode.TALK,
         TalkPosition.TITLE);
   }

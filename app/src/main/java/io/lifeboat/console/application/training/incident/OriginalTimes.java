@@ -19,15 +19,10 @@ public final class OriginalTimes {
   public static List<Text> withComparison(Drill drill, DrillScore.Times times) {
     List<Text> lines = new ArrayList<>(DrillFormatter.times(drill, times));
     IncidentParser.of(drill)
-        .ifPresent(
-            incident -> {
-              add(
-                  lines,
-                  IncidentMsg.ORIGINAL_DIAGNOSED,
-                  incident.diagnosed(),
-                  times.diagnoseMicros());
-              add(lines, IncidentMsg.ORIGINAL_RESTORED, incident.restored(), times.restoreMicros());
-            });
+        .ifPresent(incident -> {
+          add(lines, IncidentMsg.ORIGINAL_DIAGNOSED, incident.diagnosed(), times.diagnoseMicros());
+          add(lines, IncidentMsg.ORIGINAL_RESTORED, incident.restored(), times.restoreMicros());
+        });
     return lines;
   }
 

@@ -147,11 +147,10 @@ public final class InstructorController {
   private void reload() {
     try {
       CheckpointStore.Listing read = checkpoints.list();
-      uiThread.execute(
-          () -> {
-            listed = read.conditions();
-            unreadable = read.unreadable().size();
-          });
+      uiThread.execute(() -> {
+        listed = read.conditions();
+        unreadable = read.unreadable().size();
+      });
     } catch (IOException | UncheckedIOException e) {
       log.warn("LB-012: the initial conditions cannot be read", e);
       uiThread.execute(
@@ -261,27 +260,23 @@ public final class InstructorController {
     }
     busy = true;
     note = Text.of(InstructorMsg.NOTE_COPYING);
-    background.execute(
-        () -> {
-          try {
-            Path copy = copy(checkpoint);
-            uiThread.execute(() -> door.restoreCheckpoint(checkpoint, copy));
-          } catch (IOException | RuntimeException e) {
-            log.warn("LB-012: {} cannot be gone back to", checkpoint.id(), e);
-            Text reason =
-                e instanceof CheckpointStore.DamagedException
-                    ? Text.of(
-                        InstructorMsg.NOTE_DAMAGED,
-                        checkpoint.name(),
-                        String.valueOf(e.getMessage()))
-                    : Text.of(InstructorMsg.NOTE_UNREADABLE, String.valueOf(e.getMessage()));
-            uiThread.execute(
-                () -> {
-                  busy = false;
-                  note = reason;
-                });
-          }
+    background.execute(() -> {
+      try {
+        Path copy = copy(checkpoint);
+        uiThread.execute(() -> door.restoreCheckpoint(checkpoint, copy));
+      } catch (IOException | RuntimeException e) {
+        log.warn("LB-012: {} cannot be gone back to", checkpoint.id(), e);
+        Text reason =
+            e instanceof CheckpointStore.DamagedException
+                ? Text.of(
+                    InstructorMsg.NOTE_DAMAGED, checkpoint.name(), String.valueOf(e.getMessage()))
+                : Text.of(InstructorMsg.NOTE_UNREADABLE, String.valueOf(e.getMessage()));
+        uiThread.execute(() -> {
+          busy = false;
+          note = reason;
         });
+      }
+    });
   }
 
   /** Verifies the copy before anything ends, so that a damaged one has no effect. */
@@ -311,24 +306,22 @@ public final class InstructorController {
     }
     busy = true;
     note = meanwhile;
-    background.execute(
-        () -> {
-          Text said;
-          try {
-            said = task.get();
-          } catch (RuntimeException e) {
-            log.error("LB-012: it came to nothing", e);
-            said = Text.of(InstructorMsg.NOTE_NOTHING, e.toString());
-          }
-          Text noteText = said;
-          uiThread.execute(
-              () -> {
-                busy = false;
-                note = noteText;
-                then.run();
-              });
-          reload();
-        });
+    background.execute(() -> {
+      Text said;
+      try {
+        said = task.get();
+      } catch (RuntimeException e) {
+        log.error("LB-012: it came to nothing", e);
+        said = Text.of(InstructorMsg.NOTE_NOTHING, e.toString());
+      }
+      Text noteText = said;
+      uiThread.execute(() -> {
+        busy = false;
+        note = noteText;
+        then.run();
+      });
+      reload();
+    });
   }
 
   // A drill from this run

@@ -56,10 +56,9 @@ final class AnswerRedactor {
     boolean over = state.stage().isOver();
     List<DrillTask.Hint> hints = new ArrayList<>();
     task.hints()
-        .forEach(
-            hint ->
-                hints.add(
-                    hints.size() < state.hints() ? hint : new DrillTask.Hint(hint.cost(), HIDDEN)));
+        .forEach(hint ->
+            hints.add(
+                hints.size() < state.hints() ? hint : new DrillTask.Hint(hint.cost(), HIDDEN)));
     Standard standard =
         switch (task.standard()) {
           case Standard.Diagnose _ -> new Standard.Diagnose(null);

@@ -61,9 +61,8 @@ public record Laboratory(Executor executor) {
             ChecksumAlgorithm.BYTE_SUM,
             ChecksumAlgorithm.CRC_32,
             ChecksumAlgorithm.SHA_256)
-        .map(
-            each ->
-                new Comparison(name(each), each.bits(), digits(each, written), digits(each, read)))
+        .map(each ->
+            new Comparison(name(each), each.bits(), digits(each, written), digits(each, read)))
         .toList();
   }
 
@@ -79,17 +78,16 @@ public record Laboratory(Executor executor) {
         report.inputBytes(),
         report.counted(),
         report.rows().stream()
-            .map(
-                row ->
-                    new ExperimentResult.Row(
-                        EnumNames.kebabCase(row.algorithm()),
-                        name(row.algorithm()),
-                        row.bits(),
-                        row.missed(),
-                        row.measuredRate(),
-                        row.theory().rate(),
-                        BASES.text(row.theory().ground()),
-                        row.gbPerSecond()))
+            .map(row ->
+                new ExperimentResult.Row(
+                    EnumNames.kebabCase(row.algorithm()),
+                    name(row.algorithm()),
+                    row.bits(),
+                    row.missed(),
+                    row.measuredRate(),
+                    row.theory().rate(),
+                    BASES.text(row.theory().ground()),
+                    row.gbPerSecond()))
             .toList());
   }
 

@@ -124,12 +124,11 @@ final class CaseWriter {
         new ArrayList<>(IntStream.rangeClosed(1, source.initialCluster().nodes()).boxed().toList());
     Collections.shuffle(numbers, random);
     return NODE.matcher(source.text())
-        .replaceAll(
-            node -> {
-              int index = Integer.parseInt(node.group(2)) - 1;
-              return Matcher.quoteReplacement(
-                  index < numbers.size() ? node.group(1) + numbers.get(index) : node.group());
-            });
+        .replaceAll(node -> {
+          int index = Integer.parseInt(node.group(2)) - 1;
+          return Matcher.quoteReplacement(
+              index < numbers.size() ? node.group(1) + numbers.get(index) : node.group());
+        });
   }
 
   private static void delay(ObjectNode file, int ms) {

@@ -168,10 +168,9 @@ final class NeutralTasks {
 
     if (CaseWriter.isMixture(source)
         || source.selectMalfunctions(seed).stream()
-            .allMatch(
-                each ->
-                    each.repairedAfterMs() > 0
-                        || each.kind().family() == MalfunctionKind.Family.DATA)) {
+            .allMatch(each ->
+                each.repairedAfterMs() > 0
+                    || each.kind().family() == MalfunctionKind.Family.DATA)) {
       return standard("nothing-broken");
     }
 

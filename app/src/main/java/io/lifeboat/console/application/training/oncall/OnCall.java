@@ -167,10 +167,9 @@ public enum OnCall {
     return !source.needsTerminal()
         || source.malfunctions().stream()
             .flatMap(pool -> pool.of().stream())
-            .noneMatch(
-                each ->
-                    NOT_ON_EVERY_SYSTEM.stream()
-                        .anyMatch(kind -> each.kind() == kind || each.passesAs(kind)));
+            .noneMatch(each ->
+                NOT_ON_EVERY_SYSTEM.stream()
+                    .anyMatch(kind -> each.kind() == kind || each.passesAs(kind)));
   }
 
   private static int countPasses(Drill source, List<String> passed) {

@@ -25,10 +25,9 @@ final class CertainFailure {
     }
     boolean isCauseMissing =
         progress.tasks().stream()
-                .anyMatch(
-                    task ->
-                        task.task().standard() instanceof Standard.Diagnose
-                            && isCertainToCount(task, progress))
+                .anyMatch(task ->
+                    task.task().standard() instanceof Standard.Diagnose
+                        && isCertainToCount(task, progress))
             && Checklist.of(progress)
                 .item(Checklist.Kind.CAUSE)
                 .filter(item -> !item.state().allowsPass())
@@ -78,10 +77,8 @@ final class CertainFailure {
           case Cue.Raised _ -> false;
           case Cue.After after ->
               progress.tasks().stream()
-                  .anyMatch(
-                      each ->
-                          each.task().id().equals(after.task())
-                              && isCertainToCount(each, progress));
+                  .anyMatch(each ->
+                      each.task().id().equals(after.task()) && isCertainToCount(each, progress));
         };
   }
 }

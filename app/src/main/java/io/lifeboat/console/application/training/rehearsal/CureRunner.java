@@ -46,10 +46,9 @@ public final class CureRunner implements FactListener {
     List<Malfunction> drawn = drill.selectMalfunctions(seed);
     steps =
         cure.stream()
-            .filter(
-                step ->
-                    step.malfunction() == null
-                        || drawn.stream().map(Malfunction::kind).anyMatch(step::isFor))
+            .filter(step ->
+                step.malfunction() == null
+                    || drawn.stream().map(Malfunction::kind).anyMatch(step::isFor))
             .toList();
   }
 
@@ -106,10 +105,8 @@ public final class CureRunner implements FactListener {
     }
     return (atMs == null || PlayTime.nowMs(progress) >= atMs)
         && progress.tasks().stream()
-            .noneMatch(
-                task ->
-                    task.task().id().equals(step.task())
-                        && task.stage() == TaskState.Stage.WAITING);
+            .noneMatch(task ->
+                task.task().id().equals(step.task()) && task.stage() == TaskState.Stage.WAITING);
   }
 
   private Optional<List<Command>> commandsFor(List<Step> resolved, boolean mayWait) {

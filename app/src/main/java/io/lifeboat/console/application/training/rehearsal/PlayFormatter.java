@@ -55,12 +55,11 @@ public final class PlayFormatter {
         new Section(
             RehearsalMsg.MALFUNCTIONS,
             progress.malfunctions().stream()
-                .map(
-                    each ->
-                        at(
-                            progress,
-                            each.atMicros(),
-                            MalfunctionKind.describe(each.kind().word(), each.nodes())))
+                .map(each ->
+                    at(
+                        progress,
+                        each.atMicros(),
+                        MalfunctionKind.describe(each.kind().word(), each.nodes())))
                 .toList()),
         new Section(RehearsalMsg.ALARMS, alarms(play.reducer(), progress)),
         new Section(RehearsalMsg.STEPS, play.steps().stream().map(StepResult::describe).toList()),
@@ -90,10 +89,9 @@ public final class PlayFormatter {
       lines.add(Text.of(RehearsalMsg.NO_ALARM));
     }
     progress.tasks().stream()
-        .filter(
-            task ->
-                task.stage() == TaskState.Stage.WAITING
-                    && task.task().cue().when() instanceof Cue.Raised)
+        .filter(task ->
+            task.stage() == TaskState.Stage.WAITING
+                && task.task().cue().when() instanceof Cue.Raised)
         .forEach(task -> lines.add(Text.of(RehearsalMsg.NOT_CUED, task.task().id())));
     return lines;
   }
@@ -106,13 +104,12 @@ public final class PlayFormatter {
             .toList();
     return play.score().lines().stream()
         .filter(line -> line.points() < line.of() && !undecided.contains(line.subject()))
-        .map(
-            line ->
-                Text.of(
-                    RehearsalMsg.LOST,
-                    DrillFormatter.lineTitle(line),
-                    line.of() - line.points(),
-                    line.why()))
+        .map(line ->
+            Text.of(
+                RehearsalMsg.LOST,
+                DrillFormatter.lineTitle(line),
+                line.of() - line.points(),
+                line.why()))
         .toList();
   }
 

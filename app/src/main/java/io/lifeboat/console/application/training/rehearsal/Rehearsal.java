@@ -107,17 +107,15 @@ public final class Rehearsal {
         () -> Optional.ofNullable(session.status().obstacle()).ifPresent(obstacles::offer));
     cluster
         .start()
-        .whenComplete(
-            (_, error) -> {
-              if (error != null) {
-                Throwable cause =
-                    error instanceof CompletionException
-                        ? Objects.requireNonNullElse(error.getCause(), error)
-                        : error;
-                obstacles.offer(
-                    Text.of(RehearsalMsg.NOT_STARTED, Phrases.toText(Phrase.of(cause))));
-              }
-            });
+        .whenComplete((_, error) -> {
+          if (error != null) {
+            Throwable cause =
+                error instanceof CompletionException
+                    ? Objects.requireNonNullElse(error.getCause(), error)
+                    : error;
+            obstacles.offer(Text.of(RehearsalMsg.NOT_STARTED, Phrases.toText(Phrase.of(cause))));
+          }
+        });
     return obstacles;
   }
 

@@ -66,10 +66,9 @@ final class RoutineResponder {
   private static boolean isDiagnosisDue(StartedMalfunction started, DrillProgress progress) {
     List<TaskState> questions =
         progress.tasks().stream()
-            .filter(
-                task ->
-                    task.task().standard() instanceof Standard.Diagnose asked
-                        && (asked.kind() == null || asked.kind() == started.kind()))
+            .filter(task ->
+                task.task().standard() instanceof Standard.Diagnose asked
+                    && (asked.kind() == null || asked.kind() == started.kind()))
             .toList();
     return PlayTime.sinceMs(progress, started.atMicros()) >= ROUND_MS
         && (questions.isEmpty()
@@ -80,9 +79,8 @@ final class RoutineResponder {
 
   private static boolean awaitsAgreement(DrillProgress progress) {
     return progress.tasks().stream()
-        .anyMatch(
-            task ->
-                task.stage() == TaskState.Stage.OPEN
-                    && task.task().standard() instanceof Standard.ReplicasAgree);
+        .anyMatch(task ->
+            task.stage() == TaskState.Stage.OPEN
+                && task.task().standard() instanceof Standard.ReplicasAgree);
   }
 }

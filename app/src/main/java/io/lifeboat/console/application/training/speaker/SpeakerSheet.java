@@ -94,11 +94,10 @@ public record SpeakerSheet(
     Integer current = isClosing ? null : chapters.floorKey(talk.number());
     List<Section> all = new ArrayList<>();
     all.add(new Section(messages.get(SpeakerMsg.TITLE), 0, talk.number() == 0, talk.number() > 0));
-    chapters.forEach(
-        (start, chapter) ->
-            all.add(
-                new Section(
-                    chapter.title().in(messages.language()), start, start.equals(current), true)));
+    chapters.forEach((start, chapter) ->
+        all.add(
+            new Section(
+                chapter.title().in(messages.language()), start, start.equals(current), true)));
     all.add(new Section(messages.get(SpeakerMsg.SUMMARY), SUMMARY, isClosing, isOnCluster(talk)));
     return all;
   }

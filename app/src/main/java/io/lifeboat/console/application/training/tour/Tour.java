@@ -129,11 +129,10 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
       case DAMAGE -> damage(state).isPresent() ? withStep(Step.REPAIR) : this;
       case REPAIR ->
           damage(state)
-                  .filter(
-                      each ->
-                          each.repairedMicros() == null
-                              && (state.isUnderRepair(each.damage().node())
-                                  || state.topology().suspects().contains(each.damage().node())))
+                  .filter(each ->
+                      each.repairedMicros() == null
+                          && (state.isUnderRepair(each.damage().node())
+                              || state.topology().suspects().contains(each.damage().node())))
                   .isPresent()
               ? this
               : withStep(Step.REPAIRED);

@@ -103,12 +103,11 @@ final class AlarmDetail extends VBox {
         AlarmBoardMsg.ACKNOWLEDGE,
         waits ? AlarmBoardMsg.ACKNOWLEDGE_LINE : AlarmBoardMsg.ACKNOWLEDGE_NOT,
         waits);
-    shelve.forEach(
-        (each, button) ->
-            button.show(
-                i18n.text(AlarmFormatter.shelveLabel(each)),
-                i18n.text(AlarmBoardMsg.SHELVE_LINE, each.minutes()),
-                true));
+    shelve.forEach((each, button) ->
+        button.show(
+            i18n.text(AlarmFormatter.shelveLabel(each)),
+            i18n.text(AlarmBoardMsg.SHELVE_LINE, each.minutes()),
+            true));
     boolean shelved = now == AlarmState.SHELVED;
     unshelve.show(
         i18n,
@@ -152,11 +151,10 @@ final class AlarmDetail extends VBox {
         alarms.history().reversed().stream()
             .filter(each -> each.alarm().equals(key))
             .limit(PAST_LINES)
-            .map(
-                each ->
-                    time.apply(each.atMicros())
-                        + "  "
-                        + i18n.text(AlarmFormatter.transitionLabel(each.reason())))
+            .map(each ->
+                time.apply(each.atMicros())
+                    + "  "
+                    + i18n.text(AlarmFormatter.transitionLabel(each.reason())))
             .toList();
     return lines.isEmpty() ? i18n.text(AlarmBoardMsg.HISTORY_NONE) : String.join("\n", lines);
   }

@@ -87,18 +87,16 @@ public final class AlarmListView extends BorderPane {
     pane.setDividerPosition(0.5);
     setCenter(pane);
     i18n.languageProperty()
-        .addListener(
-            (o, was, is) -> {
-              list.setCellFactory(l -> cell());
-              update();
-            });
+        .addListener((o, was, is) -> {
+          list.setCellFactory(l -> cell());
+          update();
+        });
     display
         .absoluteTimeProperty()
-        .addListener(
-            (o, was, is) -> {
-              list.refresh();
-              showDetail();
-            });
+        .addListener((o, was, is) -> {
+          list.refresh();
+          showDetail();
+        });
     setMinSize(280, 0);
     update();
   }
@@ -115,12 +113,11 @@ public final class AlarmListView extends BorderPane {
     list.setPlaceholder(empty);
     list.getSelectionModel()
         .selectedItemProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (!replacing) {
-                onRowSelected(is);
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (!replacing) {
+            onRowSelected(is);
+          }
+        });
     list.addEventHandler(
         KeyEvent.KEY_PRESSED,
         e -> {
@@ -221,14 +218,13 @@ public final class AlarmListView extends BorderPane {
   }
 
   private void updateToolbar() {
-    choices.forEach(
-        (each, button) ->
-            button.setText(
-                switch (each) {
-                  case ACTIVE -> i18n.text(AlarmBoardMsg.SHOW_ACTIVE, alarms.active().size());
-                  case SHELVED -> i18n.text(AlarmBoardMsg.SHOW_SHELVED, alarms.shelved().size());
-                  case HISTORY -> i18n.text(AlarmBoardMsg.SHOW_HISTORY);
-                }));
+    choices.forEach((each, button) ->
+        button.setText(
+            switch (each) {
+              case ACTIVE -> i18n.text(AlarmBoardMsg.SHOW_ACTIVE, alarms.active().size());
+              case SHELVED -> i18n.text(AlarmBoardMsg.SHOW_SHELVED, alarms.shelved().size());
+              case HISTORY -> i18n.text(AlarmBoardMsg.SHOW_HISTORY);
+            }));
     boolean waiting = alarms.unacknowledgedCount() > 0;
     acknowledgeAll.show(
         i18n,

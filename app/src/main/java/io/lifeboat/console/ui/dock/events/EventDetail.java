@@ -89,9 +89,8 @@ final class EventDetail extends VBox {
       CommandId cause, ClusterEvent open, ConsoleState state) {
     return state.events().stream()
         .filter(event -> cause.equals(event.cause()) && event.sequence() != open.sequence())
-        .filter(
-            event ->
-                open.evidence().stream().noneMatch(shown -> shown.sequence() == event.sequence()))
+        .filter(event ->
+            open.evidence().stream().noneMatch(shown -> shown.sequence() == event.sequence()))
         .limit(MAX_OTHER_EVENTS)
         .map(event -> new Evidence(event.sequence(), event.atMicros(), event.title()))
         .toList();

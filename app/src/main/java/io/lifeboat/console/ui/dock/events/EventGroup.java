@@ -81,10 +81,8 @@ record EventGroup(List<ClusterEvent> events) {
     boolean isOperatorsWork =
         events.getFirst().title().key() == FactsMsg.COMMAND_REQUESTED
             && events.stream()
-                .noneMatch(
-                    event ->
-                        event.category() == Category.FAULT
-                            && event.severity() == Severity.ABNORMAL);
+                .noneMatch(event ->
+                    event.category() == Category.FAULT && event.severity() == Severity.ABNORMAL);
     ClusterEvent cause =
         events.stream()
             .filter(event -> !isOperatorsWork || !FINDINGS.contains(event.category()))

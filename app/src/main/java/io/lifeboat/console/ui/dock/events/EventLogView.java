@@ -132,23 +132,21 @@ public final class EventLogView extends BorderPane implements Foldable {
     failoverSummary.setId("failover-spread");
     Labels.setShown(failoverTools, false);
     i18n.languageProperty()
-        .addListener(
-            (o, was, is) -> {
-              titles.clear();
-              // Recreate the cells, because off-screen ones keep their old text.
-              list.setCellFactory(l -> new Cell());
-              showDetail();
-              update();
-            });
+        .addListener((o, was, is) -> {
+          titles.clear();
+          // Recreate the cells, because off-screen ones keep their old text.
+          list.setCellFactory(l -> new Cell());
+          showDetail();
+          update();
+        });
     display.absoluteTimeProperty().addListener((o, was, is) -> list.refresh());
     display
         .selectedProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (onlySelected.isSelected()) {
-                update();
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (onlySelected.isSelected()) {
+            update();
+          }
+        });
     setMinSize(280, 0);
   }
 
@@ -162,16 +160,15 @@ public final class EventLogView extends BorderPane implements Foldable {
     showPlaceholder();
     list.getSelectionModel()
         .selectedItemProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (replacingRows) {
-                return;
-              }
-              showDetail();
-              if (is != null) {
-                follow.setSelected(false);
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (replacingRows) {
+            return;
+          }
+          showDetail();
+          if (is != null) {
+            follow.setSelected(false);
+          }
+        });
     list.heightProperty().subscribe(this::update);
     list.addEventFilter(ScrollEvent.SCROLL, e -> onScrolled(e.getDeltaY() > 0));
     list.addEventFilter(MouseEvent.MOUSE_RELEASED, e -> onScrolled(false));
@@ -196,14 +193,13 @@ public final class EventLogView extends BorderPane implements Foldable {
     if (up) {
       follow.setSelected(false);
     } else {
-      FxThread.later(
-          () -> {
-            if (!isAtEnd()) {
-              follow.setSelected(false);
-            } else if (list.getSelectionModel().isEmpty()) {
-              follow.setSelected(true);
-            }
-          });
+      FxThread.later(() -> {
+        if (!isAtEnd()) {
+          follow.setSelected(false);
+        } else if (list.getSelectionModel().isEmpty()) {
+          follow.setSelected(true);
+        }
+      });
     }
   }
 
@@ -252,13 +248,12 @@ public final class EventLogView extends BorderPane implements Foldable {
     follow.setSelected(true);
     follow
         .selectedProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (is) {
-                list.getSelectionModel().clearSelection();
-                scrollToEnd();
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (is) {
+            list.getSelectionModel().clearSelection();
+            scrollToEnd();
+          }
+        });
     describe(
         Buttons.withText(absolute, "absolute-time", i18n.bind(UiMsg.SINCE_START)),
         UiMsg.ABSOLUTE_TIME);
@@ -423,12 +418,11 @@ public final class EventLogView extends BorderPane implements Foldable {
 
   private EventFilter filter() {
     EnumSet<Category> on = EnumSet.noneOf(Category.class);
-    categories.forEach(
-        (category, button) -> {
-          if (button.isSelected()) {
-            on.add(category);
-          }
-        });
+    categories.forEach((category, button) -> {
+      if (button.isSelected()) {
+        on.add(category);
+      }
+    });
     NodeId node = onlySelected.isSelected() ? display.selected() : null;
     return new EventFilter(filterField.getText(), on, node);
   }
@@ -573,13 +567,11 @@ public final class EventLogView extends BorderPane implements Foldable {
       whole.textProperty().bind(title.textProperty());
       tooltipProperty().bind(title.textTruncatedProperty().map(isCut -> isCut ? whole : null));
       setPrefWidth(0);
-      setOnMouseClicked(
-          e -> {
-            if (e.getButton() == MouseButton.PRIMARY
-                && getItem() instanceof EventRow.Heading heading) {
-              toggleGroup(heading);
-            }
-          });
+      setOnMouseClicked(e -> {
+        if (e.getButton() == MouseButton.PRIMARY && getItem() instanceof EventRow.Heading heading) {
+          toggleGroup(heading);
+        }
+      });
     }
 
     @Override

@@ -101,18 +101,16 @@ final class FailoverSentences {
   static Optional<Text> summary(FailoverTable table) {
     return Stream.of(Milestone.FIRST_CLIENT, Milestone.ELECTED)
         .map(milestone -> table.spreads().get(milestone.ordinal()))
-        .flatMap(
-            spread ->
-                Stream.ofNullable(spread.figures())
-                    .map(
-                        figures ->
-                            Text.of(
-                                spread.milestone() == Milestone.ELECTED
-                                    ? FailoverMsg.SUMMARY_ELECTED
-                                    : FailoverMsg.SUMMARY_SERVED,
-                                spread.count(),
-                                duration(figures.medianMs()),
-                                duration(figures.maxMs()))))
+        .flatMap(spread ->
+            Stream.ofNullable(spread.figures())
+                .map(figures ->
+                    Text.of(
+                        spread.milestone() == Milestone.ELECTED
+                            ? FailoverMsg.SUMMARY_ELECTED
+                            : FailoverMsg.SUMMARY_SERVED,
+                        spread.count(),
+                        duration(figures.medianMs()),
+                        duration(figures.maxMs()))))
         .findFirst();
   }
 

@@ -164,12 +164,11 @@ final class InFlightMessageList extends ListView<InFlightMessageList.Row> {
         button.setFocusTraversable(false);
         button.setMnemonicParsing(false);
         button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(
-            e -> {
-              if (shown != null) {
-                applyAction(shown, action);
-              }
-            });
+        button.setOnAction(e -> {
+          if (shown != null) {
+            applyAction(shown, action);
+          }
+        });
         buttons.put(action, button);
         box.getChildren().add(button);
       }
@@ -188,11 +187,10 @@ final class InFlightMessageList extends ListView<InFlightMessageList.Row> {
         return;
       }
       shown.flight.addListener(follow);
-      buttons.forEach(
-          (action, button) -> {
-            button.setText(i18n.text(KindNames.button(action)));
-            button.setId("message-" + shown.id + "-" + action.name().toLowerCase(Locale.ROOT));
-          });
+      buttons.forEach((action, button) -> {
+        button.setText(i18n.text(KindNames.button(action)));
+        button.setId("message-" + shown.id + "-" + action.name().toLowerCase(Locale.ROOT));
+      });
       fill(shown.flight.get());
       setGraphic(box);
     }

@@ -63,12 +63,11 @@ public final class LinkDescriptions {
         Stream.of(MessageKind.values())
             .filter(kind -> link.total().of(kind) > 0)
             .sorted(Comparator.comparingLong((MessageKind kind) -> -link.total().of(kind)))
-            .map(
-                kind ->
-                    Text.of(
-                        NemesisMsg.COUNT_OF_KIND,
-                        Text.of(KindNames.of(kind).label()),
-                        link.total().of(kind)))
+            .map(kind ->
+                Text.of(
+                    NemesisMsg.COUNT_OF_KIND,
+                    Text.of(KindNames.of(kind).label()),
+                    link.total().of(kind)))
             .toList();
     return kinds.isEmpty() ? Text.of(NemesisMsg.COUNT_NONE) : Text.of(NemesisMsg.COUNTS, kinds);
   }

@@ -114,14 +114,13 @@ final class LinkMatrixView extends GridPane {
     head.setId((sender ? "matrix-from-" : "matrix-to-") + endpoint);
     head.getStyleClass().addAll("matrix-head", sender ? "row" : "column");
     head.setMaxWidth(Double.MAX_VALUE);
-    head.setOnMouseClicked(
-        e -> {
-          Set<Link> line = new TreeSet<>();
-          cells.keySet().stream()
-              .filter(link -> (sender ? link.from() : link.to()).equals(endpoint))
-              .forEach(line::add);
-          selectByClick(line, e);
-        });
+    head.setOnMouseClicked(e -> {
+      Set<Link> line = new TreeSet<>();
+      cells.keySet().stream()
+          .filter(link -> (sender ? link.from() : link.to()).equals(endpoint))
+          .forEach(line::add);
+      selectByClick(line, e);
+    });
     return head;
   }
 
@@ -131,14 +130,13 @@ final class LinkMatrixView extends GridPane {
     }
     Link link = new Link(from, to);
     CellView view = new CellView(link);
-    view.setOnMouseClicked(
-        e -> {
-          if (e.getButton() == MouseButton.PRIMARY
-              || (e.getButton() == MouseButton.SECONDARY && !selected.contains(link))) {
-            current = link;
-            selectByClick(Set.of(link), e);
-          }
-        });
+    view.setOnMouseClicked(e -> {
+      if (e.getButton() == MouseButton.PRIMARY
+          || (e.getButton() == MouseButton.SECONDARY && !selected.contains(link))) {
+        current = link;
+        selectByClick(Set.of(link), e);
+      }
+    });
     cells.put(link, view);
     return view;
   }
@@ -276,11 +274,10 @@ final class LinkMatrixView extends GridPane {
 
   private void updateSelectionStyles() {
     announceCursor();
-    cells.forEach(
-        (link, view) -> {
-          view.pseudoClassStateChanged(SELECTED, selected.contains(link));
-          view.pseudoClassStateChanged(CURRENT, isFocused() && link.equals(current));
-        });
+    cells.forEach((link, view) -> {
+      view.pseudoClassStateChanged(SELECTED, selected.contains(link));
+      view.pseudoClassStateChanged(CURRENT, isFocused() && link.equals(current));
+    });
   }
 
   /**

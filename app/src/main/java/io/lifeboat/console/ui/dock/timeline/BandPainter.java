@@ -178,12 +178,11 @@ final class BandPainter {
           case INACTIVE -> null;
         };
     return Optional.ofNullable(band.stale() ? Symbol.STALE_LEADER : symbol)
-        .map(
-            it -> {
-              Text role = it == Symbol.NON_VOTER ? NodeFormatter.role(band.role()) : it.word();
-              String withTerm = i18n.text(TimelineMsg.BAND_WITH_TERM, role, band.term());
-              return new Band(it, box, List.of(withTerm, i18n.text(role)));
-            });
+        .map(it -> {
+          Text role = it == Symbol.NON_VOTER ? NodeFormatter.role(band.role()) : it.word();
+          String withTerm = i18n.text(TimelineMsg.BAND_WITH_TERM, role, band.term());
+          return new Band(it, box, List.of(withTerm, i18n.text(role)));
+        });
   }
 
   private Optional<Band> statusBand(Box box, Interval<NodeStatus> interval) {

@@ -62,9 +62,8 @@ record LaneRows(List<Row> rows, int inSight) {
         rows.stream()
             .skip(first)
             .limit(inSight)
-            .map(
-                row ->
-                    new Row(row.kind, row.node, row.subRow, row.y - first * row.height, row.height))
+            .map(row ->
+                new Row(row.kind, row.node, row.subRow, row.y - first * row.height, row.height))
             .toList();
     return new LaneRows(shown, inSight);
   }

@@ -106,11 +106,10 @@ final class MomentFinder {
               ? OptionalLong.empty()
               : timeline
                   .lanes(node)
-                  .map(
-                      lanes ->
-                          lanes.roles().at(micros) == null
-                              ? startingEventSequence(lanes.statuses().at(micros))
-                              : startingEventSequence(lanes.roles().at(micros)))
+                  .map(lanes ->
+                      lanes.roles().at(micros) == null
+                          ? startingEventSequence(lanes.statuses().at(micros))
+                          : startingEventSequence(lanes.roles().at(micros)))
                   .orElse(OptionalLong.empty());
     };
   }

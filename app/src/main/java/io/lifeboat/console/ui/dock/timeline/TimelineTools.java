@@ -29,12 +29,11 @@ final class TimelineTools extends HBox {
         TimelineMsg.FOLLOW_NOW);
     follow
         .selectedProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (notifiesChanges) {
-                onFollow.accept(is);
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (notifiesChanges) {
+            onFollow.accept(is);
+          }
+        });
     addWord(
         Buttons.of("timeline-all", i18n.bind(TimelineMsg.ALL), wholeRun), TimelineMsg.WHOLE_RUN);
     addButton(

@@ -17,11 +17,10 @@ public final class NodeIdAllocator {
         .mapToObj(NodeId::of)
         .filter(node -> state.node(node).isEmpty())
         .findFirst()
-        .or(
-            () ->
-                state.nodes().stream()
-                    .filter(node -> node.status() == NodeStatus.REMOVED)
-                    .map(node -> node.node())
-                    .findFirst());
+        .or(() ->
+            state.nodes().stream()
+                .filter(node -> node.status() == NodeStatus.REMOVED)
+                .map(node -> node.node())
+                .findFirst());
   }
 }

@@ -26,12 +26,11 @@ public final class ActionButton extends StackPane {
     setOnMouseEntered(e -> onPreview.run());
     button
         .focusedProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (is) {
-                onPreview.run();
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (is) {
+            onPreview.run();
+          }
+        });
     getChildren().add(button);
   }
 

@@ -85,11 +85,10 @@ public final class Confirmation extends VBox {
     question.textProperty().bind(i18n.bind(text));
     confirm.textProperty().bind(i18n.bind(verb));
     confirm.setDisable(action == null);
-    confirm.setOnAction(
-        e -> {
-          close();
-          Objects.requireNonNull(action).run();
-        });
+    confirm.setOnAction(e -> {
+      close();
+      Objects.requireNonNull(action).run();
+    });
     origin = getScene() == null ? null : getScene().getFocusOwner();
     Labels.setShown(this, true);
     cancel.requestFocus();

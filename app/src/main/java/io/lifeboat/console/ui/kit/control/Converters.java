@@ -14,15 +14,14 @@ public final class Converters {
   /** Names the items again whenever the language changes. */
   public static <T> void follow(ComboBox<T> box, I18n i18n, Function<T, String> name) {
     i18n.languageProperty()
-        .subscribe(
-            _ -> {
-              // A new converter alone leaves the chosen item in the old language.
-              T chosen = box.getValue();
-              box.setValue(null);
-              box.setConverter(of(name));
-              box.getItems().setAll(List.copyOf(box.getItems()));
-              box.setValue(chosen);
-            });
+        .subscribe(_ -> {
+          // A new converter alone leaves the chosen item in the old language.
+          T chosen = box.getValue();
+          box.setValue(null);
+          box.setConverter(of(name));
+          box.getItems().setAll(List.copyOf(box.getItems()));
+          box.setValue(chosen);
+        });
   }
 
   public static <T> StringConverter<T> of(Function<T, String> name) {

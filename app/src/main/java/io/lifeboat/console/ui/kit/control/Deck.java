@@ -51,11 +51,10 @@ public class Deck extends BorderPane implements Foldable {
   /** Selects a content. An unknown id is ignored, because it may come from another version. */
   public final void select(String id) {
     entry(id)
-        .ifPresent(
-            entry -> {
-              setCenter(entry.content);
-              selected.set(id);
-            });
+        .ifPresent(entry -> {
+          setCenter(entry.content);
+          selected.set(id);
+        });
   }
 
   public final String selected() {
@@ -90,11 +89,10 @@ public class Deck extends BorderPane implements Foldable {
     ToggleButton button = Buttons.withText(new ToggleButton(), "show-" + entry.id, entry.name);
     button.setMnemonicParsing(false);
     Runnable mark = () -> button.setSelected(entry.id.equals(selected()));
-    button.setOnAction(
-        e -> {
-          select(entry.id);
-          mark.run();
-        });
+    button.setOnAction(e -> {
+      select(entry.id);
+      mark.run();
+    });
     selected.subscribe(mark);
     mark.run();
     return button;

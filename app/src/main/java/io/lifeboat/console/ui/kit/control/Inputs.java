@@ -35,17 +35,15 @@ public final class Inputs {
 
   /** Sets what a double click or Enter does in a list or a table. */
   public static void setOnOpen(Node list, Runnable open) {
-    list.setOnMouseClicked(
-        e -> {
-          if (e.getClickCount() == 2) {
-            open.run();
-          }
-        });
-    list.setOnKeyPressed(
-        e -> {
-          if (e.getCode() == KeyCode.ENTER) {
-            open.run();
-          }
-        });
+    list.setOnMouseClicked(e -> {
+      if (e.getClickCount() == 2) {
+        open.run();
+      }
+    });
+    list.setOnKeyPressed(e -> {
+      if (e.getCode() == KeyCode.ENTER) {
+        open.run();
+      }
+    });
   }
 }

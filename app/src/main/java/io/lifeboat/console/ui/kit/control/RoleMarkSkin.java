@@ -152,11 +152,10 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
     drawing.getChildren().add(text);
     text.applyCss();
     text.layoutBoundsProperty()
-        .subscribe(
-            bounds -> {
-              text.setLayoutX(x - bounds.getCenterX());
-              text.setLayoutY(y - bounds.getCenterY());
-            });
+        .subscribe(bounds -> {
+          text.setLayoutX(x - bounds.getCenterX());
+          text.setLayoutY(y - bounds.getCenterY());
+        });
   }
 
   private void add(Shape shape, String... styleClasses) {

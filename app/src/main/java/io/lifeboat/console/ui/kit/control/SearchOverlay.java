@@ -16,12 +16,11 @@ public abstract class SearchOverlay extends StackPane {
     setId(id);
     getStyleClass().add("overlay");
     setVisible(false);
-    setOnMousePressed(
-        e -> {
-          if (equals(e.getTarget())) {
-            close();
-          }
-        });
+    setOnMousePressed(e -> {
+      if (equals(e.getTarget())) {
+        close();
+      }
+    });
   }
 
   protected abstract void moveSelection(int by);

@@ -65,16 +65,15 @@ public class Sheet extends BorderPane implements Foldable {
     opener.setToggleGroup(open);
     opener
         .selectedProperty()
-        .subscribe(
-            on -> {
-              if (on) {
-                details.getChildren().setAll(view);
-                painter = paint;
-                if (shown != null) {
-                  paint.accept(shown);
-                }
-              }
-            });
+        .subscribe(on -> {
+          if (on) {
+            details.getChildren().setAll(view);
+            painter = paint;
+            if (shown != null) {
+              paint.accept(shown);
+            }
+          }
+        });
     opener.setOnAction(e -> scrollToDetails());
     openers.getChildren().add(opener);
     all.add(new Detail(opener, view, paint));

@@ -27,12 +27,11 @@ public final class Switch extends ToggleSwitch {
   /** The listener hears of the user's changes, and not of those by {@link #show}. */
   public void setOnToggled(Consumer<Boolean> listener) {
     selectedProperty()
-        .subscribe(
-            (was, is) -> {
-              if (!isUpdating) {
-                listener.accept(is);
-              }
-            });
+        .subscribe((was, is) -> {
+          if (!isUpdating) {
+            listener.accept(is);
+          }
+        });
   }
 
   public void show(boolean on) {

@@ -61,12 +61,11 @@ public final class TabbedPage {
     }
     Place place = new Place();
     place.setMinSize(0, 0);
-    painters.add(
-        state -> {
-          if (place.getScene() != null) {
-            place.show(state);
-          }
-        });
+    painters.add(state -> {
+      if (place.getScene() != null) {
+        place.show(state);
+      }
+    });
     place.sceneProperty().addListener((o, was, is) -> show(display.shown()));
     tabs.add(tab.id(), i18n.bind(tab.title()), place);
     tab.names().forEach(name -> places.put(name, () -> tabs.select(tab.id())));

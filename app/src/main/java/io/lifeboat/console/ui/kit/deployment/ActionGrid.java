@@ -62,11 +62,10 @@ public final class ActionGrid extends GridPane {
         new ActionButton(
             "action-" + id,
             () -> items.get().stream().filter(item -> item.id().equals(id)).forEach(run));
-    button.setOnPreview(
-        () -> {
-          lookedAt = id;
-          show();
-        });
+    button.setOnPreview(() -> {
+      lookedAt = id;
+      show();
+    });
     if (first.command() instanceof NemesisCommand) {
       button.button().getStyleClass().add("destructive");
     }

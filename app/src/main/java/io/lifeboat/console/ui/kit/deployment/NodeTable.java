@@ -46,13 +46,10 @@ public final class NodeTable extends GridPane {
     }
     Iterator<Label> cell = cells.iterator();
     rows.values()
-        .forEach(
-            row ->
-                columns.forEach(
-                    column ->
-                        cell.next()
-                            .setText(
-                                Optional.ofNullable(row.get(column)).map(i18n::text).orElse("–"))));
+        .forEach(row ->
+            columns.forEach(column ->
+                cell.next()
+                    .setText(Optional.ofNullable(row.get(column)).map(i18n::text).orElse("–"))));
   }
 
   private void build(List<MessageKey> columns, List<NodeId> nodes) {

@@ -16,23 +16,21 @@ public final class Carets {
   public static void stopBlinkingWhenUnfocused(Scene scene) {
     scene
         .focusOwnerProperty()
-        .subscribe(
-            owner -> {
-              if (owner instanceof TextInputControl field
-                  && field.getProperties().putIfAbsent(Carets.class, true) == null) {
-                field.caretPositionProperty().subscribe((was, is) -> stopUnlessFocused(field));
-                field.focusedProperty().subscribe((was, is) -> stopUnlessFocused(field));
-              }
-            });
+        .subscribe(owner -> {
+          if (owner instanceof TextInputControl field
+              && field.getProperties().putIfAbsent(Carets.class, true) == null) {
+            field.caretPositionProperty().subscribe((was, is) -> stopUnlessFocused(field));
+            field.focusedProperty().subscribe((was, is) -> stopUnlessFocused(field));
+          }
+        });
   }
 
   private static void stopUnlessFocused(TextInputControl field) {
     // Deferred, because the skin's own listeners may run after this one.
-    FxThread.later(
-        () -> {
-          if (!field.isFocused() && field.getSkin() instanceof TextInputControlSkin<?> skin) {
-            skin.setCaretAnimating(false);
-          }
-        });
+    FxThread.later(() -> {
+      if (!field.isFocused() && field.getSkin() instanceof TextInputControlSkin<?> skin) {
+        skin.setCaretAnimating(false);
+      }
+    });
   }
 }

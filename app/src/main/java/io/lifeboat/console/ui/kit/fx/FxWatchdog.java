@@ -33,11 +33,10 @@ public final class FxWatchdog implements AutoCloseable {
   private void watch() {
     while (!closed) {
       long asked = System.nanoTime();
-      FxThread.later(
-          () -> {
-            fxThread = Thread.currentThread();
-            answeredAt = System.nanoTime();
-          });
+      FxThread.later(() -> {
+        fxThread = Thread.currentThread();
+        answeredAt = System.nanoTime();
+      });
       LockSupport.parkNanos(LIMIT_NANOS);
       boolean paused = System.nanoTime() - asked > 2 * LIMIT_NANOS;
       if (answeredAt - asked < 0 && fxThread != null && !paused) {

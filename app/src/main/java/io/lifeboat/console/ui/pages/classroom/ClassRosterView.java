@@ -164,11 +164,10 @@ final class ClassRosterView extends BorderPane {
     }
     List<Text> parts = new ArrayList<>();
     plan.latest()
-        .ifPresent(
-            round -> {
-              Text text = ClassFormatter.round(round, plan);
-              parts.add(plan.hasEnded(round) ? Text.of(ClassMsg.ROUND_ENDED, text) : text);
-            });
+        .ifPresent(round -> {
+          Text text = ClassFormatter.round(round, plan);
+          parts.add(plan.hasEnded(round) ? Text.of(ClassMsg.ROUND_ENDED, text) : text);
+        });
     if (roster.isHeld()) {
       parts.add(Text.of(ClassMsg.HELD));
     }

@@ -31,11 +31,10 @@ final class PastClassList extends Card {
     list.setId("class-past");
     list.accessibleTextProperty().bind(i18n.bind(ClassMsg.PAST));
     i18n.languageProperty()
-        .subscribe(
-            _ ->
-                list.setCellFactory(
-                    TextFieldListCell.forListView(
-                        Converters.of(past -> i18n.text(ClassFormatter.summary(past))))));
+        .subscribe(_ ->
+            list.setCellFactory(
+                TextFieldListCell.forListView(
+                    Converters.of(past -> i18n.text(ClassFormatter.summary(past))))));
     Inputs.setOnOpen(list, this::view);
     getChildren().addAll(list, new HBox(view));
   }

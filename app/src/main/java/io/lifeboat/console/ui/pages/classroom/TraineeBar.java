@@ -29,9 +29,8 @@ final class TraineeBar extends ClassToolbar {
     message.setId("class-message");
     Inputs.setPrompt(message, i18n.bind(ClassMsg.MESSAGE));
     message.setTextFormatter(
-        new TextFormatter<String>(
-            change ->
-                change.getControlNewText().length() <= Roster.MAX_NOTICE_CHARS ? change : null));
+        new TextFormatter<String>(change ->
+            change.getControlNewText().length() <= Roster.MAX_NOTICE_CHARS ? change : null));
     arrange(message, watch, message, sendSelected, sendAll);
   }
 

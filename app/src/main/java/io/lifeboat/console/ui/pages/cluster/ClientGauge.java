@@ -88,14 +88,12 @@ final class ClientGauge {
       degradation
           .switchOf(degradeSwitch)
           .filter(_ -> SwitchFlip.isOn(degradeSwitch, state))
-          .ifPresent(
-              on -> {
-                Label chip = Labels.plain("switch-chip", on.isForced() ? "by-hand" : "automatic");
-                chip.setId("ring-" + DegradationFormatter.of(degradeSwitch).key().key());
-                chip.setText(
-                    i18n.text(DegradationFormatter.chipLabel(degradeSwitch, on.isForced())));
-                chips.getChildren().add(chip);
-              });
+          .ifPresent(on -> {
+            Label chip = Labels.plain("switch-chip", on.isForced() ? "by-hand" : "automatic");
+            chip.setId("ring-" + DegradationFormatter.of(degradeSwitch).key().key());
+            chip.setText(i18n.text(DegradationFormatter.chipLabel(degradeSwitch, on.isForced())));
+            chips.getChildren().add(chip);
+          });
     }
   }
 

@@ -107,11 +107,10 @@ final class EdgeLayer extends Group {
         ? "×"
         : marks.stream()
             .sorted()
-            .map(
-                mark ->
-                    mark == LinkMark.DELAYED && delayMs > 0
-                        ? i18n.text(PictureMsg.DELAY, delayMs)
-                        : i18n.text(mark.message()))
+            .map(mark ->
+                mark == LinkMark.DELAYED && delayMs > 0
+                    ? i18n.text(PictureMsg.DELAY, delayMs)
+                    : i18n.text(mark.message()))
             .collect(Collectors.joining(" · "));
   }
 
@@ -227,11 +226,10 @@ final class EdgeLayer extends Group {
     box.getStyleClass().add("link-badge");
     box.setFill(Color.TRANSPARENT);
     text.layoutBoundsProperty()
-        .subscribe(
-            bounds -> {
-              text.setX(x - bounds.getWidth() / 2);
-              text.setY(y);
-            });
+        .subscribe(bounds -> {
+          text.setX(x - bounds.getWidth() / 2);
+          text.setY(y);
+        });
     marksLayer.getChildren().addAll(box, text);
     return Math.abs(Math.cos(angle)) * width / 2 + Math.abs(Math.sin(angle)) * height / 2 + 2;
   }

@@ -75,13 +75,12 @@ record NodeCardModel(
         .detection()
         .replicas()
         .findWrongValue(node.node(), state.service().quorum())
-        .map(
-            wrong ->
-                Text.of(
-                    PictureMsg.WRONG_VALUE,
-                    shorten(wrong.key()),
-                    shorten(wrong.value()),
-                    shorten(wrong.right())))
+        .map(wrong ->
+            Text.of(
+                PictureMsg.WRONG_VALUE,
+                shorten(wrong.key()),
+                shorten(wrong.value()),
+                shorten(wrong.right())))
         .orElse(Text.of(PictureMsg.DIFFERS));
   }
 

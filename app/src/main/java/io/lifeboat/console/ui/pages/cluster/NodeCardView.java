@@ -236,11 +236,10 @@ final class NodeCardView extends Region {
             ? Optional.empty()
             : placer.reserveNote(place, new Dimension2D(gap + wider, gap), noteSizes());
     note.setVisible(found.isPresent());
-    found.ifPresent(
-        box -> {
-          alignNote(box, place.x());
-          move(note, box, placer.cornerAfterShift(box, lag));
-        });
+    found.ifPresent(box -> {
+      alignNote(box, place.x());
+      move(note, box, placer.cornerAfterShift(box, lag));
+    });
   }
 
   private List<Dimension2D> noteSizes() {

@@ -114,10 +114,9 @@ final class ParticleField {
     // Marks lag behind their counts, so a dead node would seem to keep sending and receiving.
     state.nodes().stream()
         .filter(node -> node.status() != NodeStatus.RUNNING)
-        .forEach(
-            node ->
-                particles.removeIf(
-                    mark -> mark.from.equals(node.node()) || mark.to.equals(node.node())));
+        .forEach(node ->
+            particles.removeIf(
+                mark -> mark.from.equals(node.node()) || mark.to.equals(node.node())));
   }
 
   private void add(LinkTraffic link, MessageKind kind, boolean lost, double spread) {
@@ -138,12 +137,11 @@ final class ParticleField {
   /** Moves all marks on and drops those that have arrived. */
   void advance(double seconds, double pace) {
     double step = seconds / TRAVEL_SECONDS;
-    particles.removeIf(
-        particle -> {
-          // An election is replayed so slowly that its votes would never arrive.
-          particle.progress += step * (particle.response ? Math.max(pace, SLOWEST_RESPONSE) : pace);
-          return particle.progress >= particle.endProgress();
-        });
+    particles.removeIf(particle -> {
+      // An election is replayed so slowly that its votes would never arrive.
+      particle.progress += step * (particle.response ? Math.max(pace, SLOWEST_RESPONSE) : pace);
+      return particle.progress >= particle.endProgress();
+    });
   }
 
   /** Whether a mark moves at this pace. In a paused replay, only responses do. */

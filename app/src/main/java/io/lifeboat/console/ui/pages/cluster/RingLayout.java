@@ -135,11 +135,10 @@ record RingLayout(List<Position> places, double clientX, double clientY, double 
     double y = places.stream().mapToDouble(Position::y).average().orElseThrow();
     double first = Math.atan2(places.getFirst().y() - y, places.getFirst().x() - x);
     Comparator<Position> byAngle =
-        Comparator.comparingDouble(
-            place -> {
-              double angle = Math.atan2(place.y() - y, place.x() - x) - first;
-              return angle < 0 ? angle + 2 * Math.PI : angle;
-            });
+        Comparator.comparingDouble(place -> {
+          double angle = Math.atan2(place.y() - y, place.x() - x) - first;
+          return angle < 0 ? angle + 2 * Math.PI : angle;
+        });
     return places.stream().sorted(byAngle).map(Position::node).toList();
   }
 

@@ -149,80 +149,70 @@ public final class RingView extends Region {
     installLinkHandlers();
     display
         .selectedProperty()
-        .addListener(
-            (o, was, is) -> {
-              // The first node is selected without the user.
-              pickedNanos = was == null ? pickedNanos : System.nanoTime();
-              markSelection();
-            });
+        .addListener((o, was, is) -> {
+          // The first node is selected without the user.
+          pickedNanos = was == null ? pickedNanos : System.nanoTime();
+          markSelection();
+        });
     display.previewedProperty().addListener((o, was, is) -> requestLayout());
     display
         .presentingProperty()
-        .addListener(
-            (o, was, is) -> {
-              pickedNanos = System.nanoTime() - PICKED_NANOS;
-              refresh();
-            });
+        .addListener((o, was, is) -> {
+          pickedNanos = System.nanoTime() - PICKED_NANOS;
+          refresh();
+        });
     setMinSize(320, 210);
   }
 
   private void installDrawingHandlers() {
-    setOnMousePressed(
-        e -> {
-          if (e.getButton() == MouseButton.PRIMARY) {
-            menu.hide();
-            partitionGesture.onMousePressed(e.getX(), e.getY());
-          } else {
-            partitionGesture.cancel();
-          }
-        });
-    setOnMouseDragged(
-        e -> {
-          hover.hide();
-          partitionGesture.onMouseDragged(e.getX(), e.getY());
-        });
-    setOnMouseReleased(
-        e -> {
-          if (e.getButton() == MouseButton.PRIMARY) {
-            partitionGesture.onMouseReleased();
-          }
-        });
+    setOnMousePressed(e -> {
+      if (e.getButton() == MouseButton.PRIMARY) {
+        menu.hide();
+        partitionGesture.onMousePressed(e.getX(), e.getY());
+      } else {
+        partitionGesture.cancel();
+      }
+    });
+    setOnMouseDragged(e -> {
+      hover.hide();
+      partitionGesture.onMouseDragged(e.getX(), e.getY());
+    });
+    setOnMouseReleased(e -> {
+      if (e.getButton() == MouseButton.PRIMARY) {
+        partitionGesture.onMouseReleased();
+      }
+    });
   }
 
   private void installLinkHandlers() {
-    setOnMouseMoved(
-        e -> {
-          if (isOverNodeOrElection(e.getTarget()) || menu.isShowing()) {
-            hover.hide();
-          } else {
-            hover.onMouseMoved(layout, edges, e.getX(), e.getY());
-          }
-        });
+    setOnMouseMoved(e -> {
+      if (isOverNodeOrElection(e.getTarget()) || menu.isShowing()) {
+        hover.hide();
+      } else {
+        hover.onMouseMoved(layout, edges, e.getX(), e.getY());
+      }
+    });
     setOnMouseExited(e -> hover.hide());
-    setOnMouseClicked(
-        e -> {
-          if (e.getButton() == MouseButton.PRIMARY
-              && e.isStillSincePress()
-              && !isOverNodeOrElection(e.getTarget())
-              && !display.presentingProperty().get()) {
-            LinkHit.at(layout, edges, e.getX(), e.getY())
-                .ifPresent(
-                    pick -> {
-                      hover.hide();
-                      menus.openLinks(pick.edge());
-                    });
-          }
-        });
-    setOnContextMenuRequested(
-        e ->
-            LinkHit.at(layout, edges, e.getX(), e.getY())
-                .ifPresent(
-                    pick -> {
-                      hover.hide();
-                      menus.fill(menu, pick.edge());
-                      menu.show(this, e.getScreenX(), e.getScreenY());
-                      e.consume();
-                    }));
+    setOnMouseClicked(e -> {
+      if (e.getButton() == MouseButton.PRIMARY
+          && e.isStillSincePress()
+          && !isOverNodeOrElection(e.getTarget())
+          && !display.presentingProperty().get()) {
+        LinkHit.at(layout, edges, e.getX(), e.getY())
+            .ifPresent(pick -> {
+              hover.hide();
+              menus.openLinks(pick.edge());
+            });
+      }
+    });
+    setOnContextMenuRequested(e ->
+        LinkHit.at(layout, edges, e.getX(), e.getY())
+            .ifPresent(pick -> {
+              hover.hide();
+              menus.fill(menu, pick.edge());
+              menu.show(this, e.getScreenX(), e.getScreenY());
+              e.consume();
+            }));
   }
 
   private static boolean isOverNodeOrElection(EventTarget target) {
@@ -351,36 +341,33 @@ public final class RingView extends Region {
 
   private void installCardHandlers(NodeCardView card) {
     card.setOnFire(() -> activateCard(card));
-    card.setOnMousePressed(
-        e -> {
-          card.requestFocus();
-          if (e.getButton() == MouseButton.PRIMARY) {
-            menu.hide();
-            display.pick(card.node());
-          } else {
-            // A panel that opened now would move the node away from its menu.
-            display.selectedProperty().set(card.node());
-          }
-          // A line that starts on a node would run through it.
-          e.consume();
-        });
-    card.setOnContextMenuRequested(
-        e -> {
-          menus.fill(menu, card.node());
-          if (e.isKeyboardTrigger()) {
-            menu.show(card, Side.BOTTOM, 0, 0);
-          } else {
-            menu.show(card, e.getScreenX(), e.getScreenY());
-          }
-          e.consume();
-        });
-    card.setOnKeyPressed(
-        e -> {
-          if (e.getCode() == KeyCode.ENTER) {
-            activateCard(card);
-            e.consume();
-          }
-        });
+    card.setOnMousePressed(e -> {
+      card.requestFocus();
+      if (e.getButton() == MouseButton.PRIMARY) {
+        menu.hide();
+        display.pick(card.node());
+      } else {
+        // A panel that opened now would move the node away from its menu.
+        display.selectedProperty().set(card.node());
+      }
+      // A line that starts on a node would run through it.
+      e.consume();
+    });
+    card.setOnContextMenuRequested(e -> {
+      menus.fill(menu, card.node());
+      if (e.isKeyboardTrigger()) {
+        menu.show(card, Side.BOTTOM, 0, 0);
+      } else {
+        menu.show(card, e.getScreenX(), e.getScreenY());
+      }
+      e.consume();
+    });
+    card.setOnKeyPressed(e -> {
+      if (e.getCode() == KeyCode.ENTER) {
+        activateCard(card);
+        e.consume();
+      }
+    });
   }
 
   /**

@@ -78,9 +78,8 @@ record RingViewModel(
       return Text.of(PictureMsg.CHECKSUMS);
     }
     return messagesPerSecond
-        .map(
-            rate ->
-                Text.of(resting ? UiMsg.OVERVIEW_CAPTION_RESTING : UiMsg.OVERVIEW_CAPTION, rate))
+        .map(rate ->
+            Text.of(resting ? UiMsg.OVERVIEW_CAPTION_RESTING : UiMsg.OVERVIEW_CAPTION, rate))
         .orElseGet(() -> Text.of(UiMsg.OVERVIEW_CAPTION_NONE));
   }
 

@@ -50,20 +50,18 @@ final class ComparisonForm extends VBox {
     scenario.getItems().setAll(BuiltInScenarios.NAMES);
     scenario.setValue(FIRST);
     scenario.accessibleTextProperty().bind(i18n.bind(ComparisonMsg.SCENARIO));
-    scenario.setOnAction(
-        e -> {
-          model.choose(scenario.getValue());
-          onChange.run();
-        });
+    scenario.setOnAction(e -> {
+      model.choose(scenario.getValue());
+      onChange.run();
+    });
     seed.setId("compare-seed");
     seed.setPrefColumnCount(7);
     seed.setText(model.seed());
     seed.textProperty()
-        .addListener(
-            (o, was, is) -> {
-              model.setSeedText(is);
-              onChange.run();
-            });
+        .addListener((o, was, is) -> {
+          model.setSeedText(is);
+          onChange.run();
+        });
     seed.setOnAction(e -> buttons[0].button().fire());
     FlowPane start = new FlowPane(12, 5, withLabel(ComparisonMsg.SEED, seed));
     start.getChildren().addAll(buttons);
@@ -113,11 +111,10 @@ final class ComparisonForm extends VBox {
         box.setMnemonicParsing(false);
         box.setSelected(model.isChosen(cluster));
         box.selectedProperty()
-            .addListener(
-                (o, was, is) -> {
-                  model.choose(cluster, is);
-                  onChange.run();
-                });
+            .addListener((o, was, is) -> {
+              model.choose(cluster, is);
+              onChange.run();
+            });
         boxes.put(cluster, box);
         pane.getChildren().add(box);
       }

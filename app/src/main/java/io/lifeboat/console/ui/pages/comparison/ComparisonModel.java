@@ -81,9 +81,8 @@ final class ComparisonModel {
     return comparisons
         .summaries()
         .find(scenario)
-        .map(
-            it ->
-                Text.of(ComparisonMsg.OFFER, it.description(language), it.durationMs() / 1_000.0));
+        .map(it ->
+            Text.of(ComparisonMsg.OFFER, it.description(language), it.durationMs() / 1_000.0));
   }
 
   boolean canCancel() {

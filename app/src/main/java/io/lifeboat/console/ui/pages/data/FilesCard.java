@@ -95,12 +95,11 @@ final class FilesCard extends Card {
     verdict.show(i18n.text(model.condition().word), i18n.text(model.activity(state)));
     List<FilePart> kept = FilesModel.parts(state);
     boolean all = state.members().voters().size() <= MAX_WITH_ALL_FILES;
-    parts.forEach(
-        (part, file) -> {
-          Labels.setShown(
-              file, kept.contains(part) && (all || model.condition(part) == Condition.DAMAGED));
-          showFile(file, model.condition(part));
-        });
+    parts.forEach((part, file) -> {
+      Labels.setShown(
+          file, kept.contains(part) && (all || model.condition(part) == Condition.DAMAGED));
+      showFile(file, model.condition(part));
+    });
     Finding mismatch = model.mismatch().orElse(null);
     Labels.setShown(checksums, mismatch != null);
     if (mismatch != null) {

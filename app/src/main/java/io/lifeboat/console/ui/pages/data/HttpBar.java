@@ -61,15 +61,14 @@ public final class HttpBar {
   private void openOrClose(boolean on) {
     gateway.close();
     Text failure = on ? gateway.open().orElse(null) : null;
-    FxThread.later(
-        () -> {
-          isSwitching = false;
-          problem = failure;
-          if (toggle.isSelected() != on) {
-            switchTo(!on);
-          }
-          show();
-        });
+    FxThread.later(() -> {
+      isSwitching = false;
+      problem = failure;
+      if (toggle.isSelected() != on) {
+        switchTo(!on);
+      }
+      show();
+    });
   }
 
   private void copyLine() {

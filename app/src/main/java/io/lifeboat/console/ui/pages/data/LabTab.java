@@ -54,12 +54,11 @@ final class LabTab extends Sheet {
     LabTrials trials = new LabTrials(display, i18n, written::getText);
     addDetail("trials", i18n.bind(DetectionPanelMsg.DETAIL_TRIALS), trials, _ -> trials.show())
         .selectedProperty()
-        .subscribe(
-            open -> {
-              if (open) {
-                trials.run();
-              }
-            });
+        .subscribe(open -> {
+          if (open) {
+            trials.run();
+          }
+        });
     // The results arrive later, and make the detail higher.
     trials.heightProperty().addListener((o, was, is) -> FxThread.later(this::scrollToDetails));
     written.textProperty().subscribe(text -> compare());
@@ -75,12 +74,11 @@ final class LabTab extends Sheet {
             button.setSelected(written.getText().equals(EXAMPLE) && read.getText().equals(damaged));
     written.textProperty().subscribe(text -> mark.run());
     read.textProperty().subscribe(text -> mark.run());
-    button.setOnAction(
-        e -> {
-          written.setText(EXAMPLE);
-          read.setText(damaged);
-          mark.run();
-        });
+    button.setOnAction(e -> {
+      written.setText(EXAMPLE);
+      read.setText(damaged);
+      mark.run();
+    });
     return button;
   }
 

@@ -182,13 +182,12 @@ final class LabTrials extends VBox {
       return;
     }
     buildExperiment()
-        .ifPresent(
-            asked -> {
-              running = true;
-              seed++;
-              show();
-              laboratory.run(asked, found -> FxThread.later(() -> onResult(found)));
-            });
+        .ifPresent(asked -> {
+          running = true;
+          seed++;
+          show();
+          laboratory.run(asked, found -> FxThread.later(() -> onResult(found)));
+        });
   }
 
   private void onResult(ExperimentResult found) {

@@ -55,11 +55,10 @@ final class RecordInspector extends VBox {
     this.i18n = i18n;
     getStyleClass().add("record-inspector");
     i18n.languageProperty()
-        .addListener(
-            (o, was, is) -> {
-              last = null;
-              list.refresh();
-            });
+        .addListener((o, was, is) -> {
+          last = null;
+          list.refresh();
+        });
     index.setId("record-index");
     index.setPrefColumnCount(8);
     Inputs.setPrompt(index, i18n.bind(DetectionPanelMsg.RECORD_INDEX));
@@ -129,11 +128,10 @@ final class RecordInspector extends VBox {
         .filter(record -> !record.isSound())
         .findFirst()
         .or(() -> list.getItems().stream().findFirst())
-        .ifPresent(
-            record -> {
-              list.getSelectionModel().select(record);
-              list.scrollTo(Math.max(0, list.getSelectionModel().getSelectedIndex() - 2));
-            });
+        .ifPresent(record -> {
+          list.getSelectionModel().select(record);
+          list.scrollTo(Math.max(0, list.getSelectionModel().getSelectedIndex() - 2));
+        });
   }
 
   private void showItems() {

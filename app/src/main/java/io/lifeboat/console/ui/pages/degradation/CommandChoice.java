@@ -36,13 +36,12 @@ final class CommandChoice extends HBox {
     ToggleButton button = Buttons.withText(new ToggleButton(), id, i18n.bind(name.key()));
     button.setMaxWidth(Double.MAX_VALUE);
     button.setMinWidth(USE_PREF_SIZE);
-    button.setOnAction(
-        e -> {
-          button.setSelected(place == chosenIndex);
-          if (place != chosenIndex) {
-            actions.submit(command.get());
-          }
-        });
+    button.setOnAction(e -> {
+      button.setSelected(place == chosenIndex);
+      if (place != chosenIndex) {
+        actions.submit(command.get());
+      }
+    });
     Tooltip tooltip = Tooltips.wrapping();
     // A disabled control shows no tooltip.
     StackPane wrapper = new StackPane(button);

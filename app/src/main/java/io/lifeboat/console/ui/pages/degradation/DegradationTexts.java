@@ -152,12 +152,11 @@ final class DegradationTexts {
     long running = state.nodes().stream().filter(ObservedNode::canParticipate).count();
     return Optional.ofNullable(state.degradation().tolerance())
         .filter(level -> running < level.nodes())
-        .map(
-            level ->
-                Text.of(
-                    DegradationPanelMsg.NODES_DIFFER,
-                    running,
-                    DegradationFormatter.of(level),
-                    level.nodes()));
+        .map(level ->
+            Text.of(
+                DegradationPanelMsg.NODES_DIFFER,
+                running,
+                DegradationFormatter.of(level),
+                level.nodes()));
   }
 }

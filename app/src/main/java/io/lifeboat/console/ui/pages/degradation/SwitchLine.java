@@ -105,12 +105,11 @@ final class SwitchLine {
   private static Text describeCause(DegradeSwitch degradeSwitch, DegradationState degradation) {
     TreatmentCause cause =
         degradation.treatments().stream()
-            .filter(
-                each ->
-                    SwitchForecast.explains(
-                        degradeSwitch,
-                        new RequestClass(each.kind(), each.priority()),
-                        each.treatment()))
+            .filter(each ->
+                SwitchForecast.explains(
+                    degradeSwitch,
+                    new RequestClass(each.kind(), each.priority()),
+                    each.treatment()))
             .map(ClassTreatment::cause)
             .max(Comparator.naturalOrder())
             .orElse(null);
@@ -118,14 +117,13 @@ final class SwitchLine {
       case POLICY ->
           findBasis(degradeSwitch, degradation)
               .filter(basis -> !basis.inputs().isEmpty())
-              .map(
-                  basis ->
-                      Text.of(
-                          DegradationPanelMsg.LINE_POLICY_BECAUSE,
-                          DecisionCause.describeInputs(
-                              basis,
-                              Objects.requireNonNullElse(
-                                  degradation.health().latest(), basis.after()))))
+              .map(basis ->
+                  Text.of(
+                      DegradationPanelMsg.LINE_POLICY_BECAUSE,
+                      DecisionCause.describeInputs(
+                          basis,
+                          Objects.requireNonNullElse(
+                              degradation.health().latest(), basis.after()))))
               .orElse(Text.of(DegradationPanelMsg.LINE_POLICY));
       case LEVEL -> Text.of(DegradationPanelMsg.LINE_LEVEL);
       case NO_QUORUM -> Text.of(DegradationPanelMsg.LINE_NO_QUORUM);
@@ -139,21 +137,16 @@ final class SwitchLine {
       DegradeSwitch degradeSwitch, DegradationState degradation) {
     List<DegradationState.TraceEntry> trace = degradation.trace();
     return trace.reversed().stream()
-        .filter(
-            entry ->
-                entry.changes().stream()
-                    .filter(
-                        each ->
-                            degradation
-                                .treatment(each.kind(), each.priority())
-                                .filter(now -> now.treatment() == each.to())
-                                .isPresent())
-                    .anyMatch(
-                        each ->
-                            SwitchForecast.explains(
-                                degradeSwitch,
-                                new RequestClass(each.kind(), each.priority()),
-                                each.to())))
+        .filter(entry ->
+            entry.changes().stream()
+                .filter(each ->
+                    degradation
+                        .treatment(each.kind(), each.priority())
+                        .filter(now -> now.treatment() == each.to())
+                        .isPresent())
+                .anyMatch(each ->
+                    SwitchForecast.explains(
+                        degradeSwitch, new RequestClass(each.kind(), each.priority()), each.to())))
         .findFirst()
         .map(TraceEntry::basis);
   }

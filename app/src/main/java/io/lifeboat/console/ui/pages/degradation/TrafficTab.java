@@ -63,11 +63,10 @@ final class TrafficTab extends HBox implements Foldable {
     showsUsualLoad.getStyleClass().add("small");
     showsUsualLoad
         .selectedProperty()
-        .subscribe(
-            isOpen -> {
-              scroll.setContent(isOpen ? usualLoad : switches);
-              Labels.setShown(options, !isOpen);
-            });
+        .subscribe(isOpen -> {
+          scroll.setContent(isOpen ? usualLoad : switches);
+          Labels.setShown(options, !isOpen);
+        });
     tolerance = new CommandChoice(context.actions(), i18n);
     tolerance.setId("tolerance-choice");
     for (ToleranceLevel level : ToleranceLevel.values()) {
@@ -87,11 +86,10 @@ final class TrafficTab extends HBox implements Foldable {
     Card side = new Card(options, scroll, load, title, tolerance, toleranceLine, toleranceNote);
     side.getStyleClass().add("traffic-side");
     heightProperty()
-        .subscribe(
-            height ->
-                switches.pseudoClassStateChanged(
-                    PseudoClass.getPseudoClass("low"),
-                    height.doubleValue() < 48 * toleranceNote.getFont().getSize()));
+        .subscribe(height ->
+            switches.pseudoClassStateChanged(
+                PseudoClass.getPseudoClass("low"),
+                height.doubleValue() < 48 * toleranceNote.getFont().getSize()));
     getChildren().addAll(picture, side);
     setMinSize(0, 0);
   }

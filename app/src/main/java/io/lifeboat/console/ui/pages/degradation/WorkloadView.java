@@ -93,12 +93,11 @@ final class WorkloadView extends VBox {
     rateField.setOnAction(e -> onRateEntered());
     rateField
         .focusedProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (!is) {
-                onRateEntered();
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (!is) {
+            onRateEntered();
+          }
+        });
     writes.setId("workload-writes");
     writes.accessibleTextProperty().bind(i18n.bind(UiMsg.WORKLOAD_WRITES));
     writes.valueProperty().addListener((o, was, is) -> onWritesSliderMoved());

@@ -378,9 +378,8 @@ public final class DebriefView extends BorderPane {
       Label subject =
           Labels.of(
               drill.tasks().stream()
-                  .filter(
-                      task ->
-                          line.kind() == DrillScore.Kind.TASK && task.id().equals(line.subject()))
+                  .filter(task ->
+                      line.kind() == DrillScore.Kind.TASK && task.id().equals(line.subject()))
                   .map(task -> numbered(task, drill))
                   .findFirst()
                   .orElseGet(() -> i18n.text(DrillFormatter.lineTitle(line, drill))));

@@ -81,11 +81,10 @@ final class DraftFields extends VBox {
     choice
         .getSelectionModel()
         .selectedIndexProperty()
-        .addListener(
-            (o, was, is) -> {
-              draft.setDifficulty(Difficulty.values()[is.intValue()]);
-              edited();
-            });
+        .addListener((o, was, is) -> {
+          draft.setDifficulty(Difficulty.values()[is.intValue()]);
+          edited();
+        });
     Label name = Labels.of(i18n.text(DrillFormMsg.DIFFICULTY), "muted");
     name.setLabelFor(choice);
     return card(
@@ -110,11 +109,10 @@ final class DraftFields extends VBox {
     for (MalfunctionKind kind : DrillDraft.ADDABLE) {
       MenuItem item = new MenuItem(i18n.text(Text.of(kind.label()).capitalised()));
       item.setId("form-add-" + kind.word());
-      item.setOnAction(
-          e -> {
-            addMalfunction(list, draft.addMalfunction(kind)).focusInput();
-            edited();
-          });
+      item.setOnAction(e -> {
+        addMalfunction(list, draft.addMalfunction(kind)).focusInput();
+        edited();
+      });
       add.getItems().add(item);
     }
     updates.add(() -> add.setDisable(!draft.canAddMalfunction()));
@@ -162,14 +160,13 @@ final class DraftFields extends VBox {
               edited();
               added.focusInput();
             });
-    updates.add(
-        () -> {
-          Labels.setShown(list, !task.hints().isEmpty());
-          add.show(
-              i18n.text(DrillFormMsg.ADD_HINT),
-              i18n.text(DrillFormMsg.ADD_HINT_MEANS, DrillParser.MAX_HINTS),
-              task.canAddHint());
-        });
+    updates.add(() -> {
+      Labels.setShown(list, !task.hints().isEmpty());
+      add.show(
+          i18n.text(DrillFormMsg.ADD_HINT),
+          i18n.text(DrillFormMsg.ADD_HINT_MEANS, DrillParser.MAX_HINTS),
+          task.canAddHint());
+    });
     return column(list, row(add));
   }
 
@@ -197,19 +194,18 @@ final class DraftFields extends VBox {
             });
     button.setMinWidth(USE_PREF_SIZE);
     button.setMaxHeight(USE_PREF_SIZE);
-    updates.add(
-        () -> {
-          boolean removed = part.isRemoved();
-          boolean possible = removed || draft.canRemove(part);
-          DrillFormMsg means = removed ? DrillFormMsg.RESTORE_MEANS : DrillFormMsg.REMOVE_MEANS;
-          String name = i18n.text(removed ? DrillFormMsg.RESTORE : DrillFormMsg.REMOVE);
-          button.show(name, i18n.text(possible ? means : DrillFormMsg.REMOVE_LAST), possible);
-          button.button().setAccessibleText(name + " " + title.getText());
-          button.pseudoClassStateChanged(REMOVED, removed);
-          title.pseudoClassStateChanged(REMOVED, removed);
-          Labels.setShown(body, !removed);
-          body.setDisable(removed);
-        });
+    updates.add(() -> {
+      boolean removed = part.isRemoved();
+      boolean possible = removed || draft.canRemove(part);
+      DrillFormMsg means = removed ? DrillFormMsg.RESTORE_MEANS : DrillFormMsg.REMOVE_MEANS;
+      String name = i18n.text(removed ? DrillFormMsg.RESTORE : DrillFormMsg.REMOVE);
+      button.show(name, i18n.text(possible ? means : DrillFormMsg.REMOVE_LAST), possible);
+      button.button().setAccessibleText(name + " " + title.getText());
+      button.pseudoClassStateChanged(REMOVED, removed);
+      title.pseudoClassStateChanged(REMOVED, removed);
+      Labels.setShown(body, !removed);
+      body.setDisable(removed);
+    });
     return Boxes.styled(button, "form-remove");
   }
 

@@ -124,11 +124,10 @@ public final class DrillEditor extends BorderPane {
     setTop(head);
     setCenter(new VirtualizedScrollPane<>(area));
     i18n.languageProperty()
-        .addListener(
-            (o, was, is) -> {
-              from.setConverter(Converters.of(this::titleOf));
-              refresh();
-            });
+        .addListener((o, was, is) -> {
+          from.setConverter(Converters.of(this::titleOf));
+          refresh();
+        });
     validateText();
   }
 

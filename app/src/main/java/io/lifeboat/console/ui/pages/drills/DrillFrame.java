@@ -128,14 +128,12 @@ public final class DrillFrame extends HBox {
     return status.tasks().stream()
         .filter(each -> each.stage() == TaskState.Stage.OPEN && each.dueMicros() != null)
         .min(TaskState.URGENT_FIRST)
-        .map(
-            each ->
-                i18n.text(
-                    DrillMsg.FRAME_TASK,
-                    each.task().cue().words(),
-                    ProgressFormatter.formatTime(
-                        Math.max(
-                            0, Objects.requireNonNull(each.dueMicros()) - status.nowMicros()))))
+        .map(each ->
+            i18n.text(
+                DrillMsg.FRAME_TASK,
+                each.task().cue().words(),
+                ProgressFormatter.formatTime(
+                    Math.max(0, Objects.requireNonNull(each.dueMicros()) - status.nowMicros()))))
         .orElseGet(() -> i18n.text(DrillMsg.FRAME_NO_TASK));
   }
 }

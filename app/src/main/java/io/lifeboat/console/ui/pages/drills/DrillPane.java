@@ -142,11 +142,10 @@ public final class DrillPane extends BorderPane implements Foldable {
   /** Opens the form with a drill that has not been saved yet. */
   public void editDraft(String text) {
     openPage(Page.EDITOR);
-    confirmDiscard(
-        () -> {
-          saver.open(null);
-          openForm(new DrillDraft(text));
-        });
+    confirmDiscard(() -> {
+      saver.open(null);
+      openForm(new DrillDraft(text));
+    });
   }
 
   /** Empty if there are no unsaved changes. */
@@ -236,13 +235,12 @@ public final class DrillPane extends BorderPane implements Foldable {
   @Override
   public List<Part> parts() {
     List<Part> parts = new ArrayList<>();
-    buttons.forEach(
-        (each, button) -> {
-          if (hasTab(each) || (each == Page.EDITOR && !isInstructorLed)) {
-            showPage(each);
-            parts.add(new Part(button.getText(), content(each), () -> openPage(each)));
-          }
-        });
+    buttons.forEach((each, button) -> {
+      if (hasTab(each) || (each == Page.EDITOR && !isInstructorLed)) {
+        showPage(each);
+        parts.add(new Part(button.getText(), content(each), () -> openPage(each)));
+      }
+    });
     return parts;
   }
 

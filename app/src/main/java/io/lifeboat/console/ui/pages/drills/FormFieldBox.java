@@ -44,11 +44,10 @@ final class FormFieldBox extends VBox {
     input.setTextFormatter(new TextFormatter<>(FormFieldBox::limit));
     input
         .textProperty()
-        .addListener(
-            (o, was, is) -> {
-              field.enter(is, i18n.language());
-              onEdited.run();
-            });
+        .addListener((o, was, is) -> {
+          field.enter(is, i18n.language());
+          onEdited.run();
+        });
     Label label = Labels.of(i18n.text(name), "muted");
     label.setLabelFor(input);
     mistake.setId(id + "-mistake");

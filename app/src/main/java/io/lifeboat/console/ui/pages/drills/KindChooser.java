@@ -95,13 +95,12 @@ final class KindChooser extends StackPane {
 
   private final class KindCell extends ListCell<MalfunctionKind> {
     KindCell() {
-      setOnMouseClicked(
-          e -> {
-            if (!isEmpty()) {
-              setValue(getItem());
-              onChosen.run();
-            }
-          });
+      setOnMouseClicked(e -> {
+        if (!isEmpty()) {
+          setValue(getItem());
+          onChosen.run();
+        }
+      });
     }
 
     @Override

@@ -40,12 +40,11 @@ final class NamePrompt extends VBox {
     // A name counts without its button too, such as when the user goes on to start the drill.
     question
         .focusWithinProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (!is && drills.needsName() && !name.getText().isBlank()) {
-                drills.answerName(name.getText());
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (!is && drills.needsName() && !name.getText().isBlank()) {
+            drills.answerName(name.getText());
+          }
+        });
     recorded.setId("drill-recorded-name");
     getChildren().addAll(question, recorded);
   }

@@ -134,11 +134,10 @@ public final class RecordingsView extends BorderPane {
     table
         .getSelectionModel()
         .selectedItemProperty()
-        .addListener(
-            (o, was, is) -> {
-              confirmation.close();
-              title.setText(is == null ? "" : is.title());
-            });
+        .addListener((o, was, is) -> {
+          confirmation.close();
+          title.setText(is == null ? "" : is.title());
+        });
   }
 
   /** A column that gives way to the trainee and the drill in a narrow window. */
@@ -237,16 +236,14 @@ public final class RecordingsView extends BorderPane {
   }
 
   private void exportReport(ReportFormat format) {
-    withSelected(
-        summary ->
-            files
-                .save(
-                    getScene().getWindow(),
-                    i18n.text(RecordingMsg.REPORT),
-                    format.suffix(),
-                    Recordings.stem(summary.file()) + format.suffix())
-                .ifPresent(
-                    to -> recordings.writeReport(summary.file(), format, i18n.language(), to)));
+    withSelected(summary ->
+        files
+            .save(
+                getScene().getWindow(),
+                i18n.text(RecordingMsg.REPORT),
+                format.suffix(),
+                Recordings.stem(summary.file()) + format.suffix())
+            .ifPresent(to -> recordings.writeReport(summary.file(), format, i18n.language(), to)));
   }
 
   private void show() {

@@ -40,12 +40,11 @@ final class DetachablePanel extends StackPane {
     this.i18n = i18n;
     this.appearance = appearance;
     sceneProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (is != null && getChildren().isEmpty()) {
-                getChildren().add(content.get());
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (is != null && getChildren().isEmpty()) {
+            getChildren().add(content.get());
+          }
+        });
   }
 
   Node content() {

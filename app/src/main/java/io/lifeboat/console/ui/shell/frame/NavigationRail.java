@@ -150,14 +150,13 @@ public final class NavigationRail extends VBox {
     Lazy<ContextMenu> menu =
         new Lazy<>(
             () -> new ContextMenu(SETTINGS.stream().map(this::item).toArray(MenuItem[]::new)));
-    button.setOnAction(
-        e -> {
-          if (menu.get().isShowing()) {
-            menu.get().hide();
-          } else {
-            menu.get().show(button, Side.RIGHT, 0, 0);
-          }
-        });
+    button.setOnAction(e -> {
+      if (menu.get().isShowing()) {
+        menu.get().hide();
+      } else {
+        menu.get().show(button, Side.RIGHT, 0, 0);
+      }
+    });
     return button;
   }
 

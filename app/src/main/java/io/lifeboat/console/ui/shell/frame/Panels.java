@@ -134,13 +134,12 @@ public final class Panels {
 
   /** Restores a saved selection and ignores unknown names. */
   public void restoreSelection(Map<String, String> chosen) {
-    chosen.forEach(
-        (name, id) -> {
-          Deck deck = decks.get(name);
-          if (deck != null) {
-            deck.select(name.equals(WindowLayout.PAGES) ? enter(id) : enterWithin(name, deck, id));
-          }
-        });
+    chosen.forEach((name, id) -> {
+      Deck deck = decks.get(name);
+      if (deck != null) {
+        deck.select(name.equals(WindowLayout.PAGES) ? enter(id) : enterWithin(name, deck, id));
+      }
+    });
   }
 
   /**

@@ -85,11 +85,10 @@ public final class GlossaryView extends HBox {
     VBox.setVgrow(list, Priority.ALWAYS);
     getChildren().addAll(left, Boxes.stretched(scroll));
     i18n.languageProperty()
-        .addListener(
-            (o, was, is) -> {
-              glossary = Glossary.of(is);
-              rebuildRows();
-            });
+        .addListener((o, was, is) -> {
+          glossary = Glossary.of(is);
+          rebuildRows();
+        });
   }
 
   private void buildList() {

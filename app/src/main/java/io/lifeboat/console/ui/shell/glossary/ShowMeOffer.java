@@ -27,26 +27,24 @@ public record ShowMeOffer(I18n i18n, @Nullable Consumer<Demo> open) {
         ? Optional.empty()
         : subject
             .showMe()
-            .map(
-                shown ->
-                    PaletteEntry.of(
-                        i18n.text(shown.label()),
-                        i18n.text(shown.description()),
-                        () -> opener.accept(shown.demo())));
+            .map(shown ->
+                PaletteEntry.of(
+                    i18n.text(shown.label()),
+                    i18n.text(shown.description()),
+                    () -> opener.accept(shown.demo())));
   }
 
   public Optional<Button> button(Subject subject) {
     return entry(subject)
-        .map(
-            entry -> {
-              String id = "show-me-" + subject.name().toLowerCase(Locale.ROOT);
-              Button button = Buttons.of(id, entry.run());
-              button.setText(entry.name());
-              button.setGraphic(new FontIcon(MaterialDesignP.PLAY));
-              button.setAccessibleHelp(entry.line());
-              button.setTooltip(Tooltips.wrapping());
-              button.getTooltip().setText(entry.line());
-              return button;
-            });
+        .map(entry -> {
+          String id = "show-me-" + subject.name().toLowerCase(Locale.ROOT);
+          Button button = Buttons.of(id, entry.run());
+          button.setText(entry.name());
+          button.setGraphic(new FontIcon(MaterialDesignP.PLAY));
+          button.setAccessibleHelp(entry.line());
+          button.setTooltip(Tooltips.wrapping());
+          button.getTooltip().setText(entry.line());
+          return button;
+        });
   }
 }

@@ -21,11 +21,10 @@ public final class TermLinks extends FlowPane {
     for (Term term : terms) {
       Hyperlink link = new Hyperlink(glossary.name(term));
       link.setId("term-" + term.name().toLowerCase(Locale.ROOT));
-      link.setOnAction(
-          e -> {
-            link.setVisited(false);
-            open.accept(term);
-          });
+      link.setOnAction(e -> {
+        link.setVisited(false);
+        open.accept(term);
+      });
       getChildren().add(link);
     }
   }

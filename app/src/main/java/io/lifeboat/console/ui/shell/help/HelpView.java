@@ -79,13 +79,12 @@ public final class HelpView extends SearchOverlay {
     tabs.selectedProperty().subscribe(this::enterTab);
     addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     i18n.languageProperty()
-        .subscribe(
-            () -> {
-              primer = null;
-              if (isShowing(Tab.PRIMER)) {
-                enterTab();
-              }
-            });
+        .subscribe(() -> {
+          primer = null;
+          if (isShowing(Tab.PRIMER)) {
+            enterTab();
+          }
+        });
   }
 
   public boolean isShowing(Tab tab) {

@@ -82,12 +82,11 @@ final class PrimerView extends HBox {
       text.getStyleClass().add("primer-bold");
       glossary
           .named(span.text())
-          .ifPresent(
-              term -> {
-                text.setId("primer-term-" + term.name().toLowerCase(Locale.ROOT));
-                text.getStyleClass().add("primer-term");
-                text.setOnMouseClicked(_ -> openTerm.accept(term));
-              });
+          .ifPresent(term -> {
+            text.setId("primer-term-" + term.name().toLowerCase(Locale.ROOT));
+            text.getStyleClass().add("primer-term");
+            text.setOnMouseClicked(_ -> openTerm.accept(term));
+          });
     }
     return text;
   }

@@ -58,14 +58,13 @@ public record HelpEntries(I18n i18n, HelpView help, ShowMeOffer showMe) {
             Stream.of(Subject.values()).flatMap(subject -> subject.terms().stream()),
             Stream.of(Term.values()))
         .distinct()
-        .map(
-            term ->
-                PaletteEntry.reference(
-                    glossary.name(term),
-                    glossary.meaning(term),
-                    i18n.text(HelpMsg.GLOSSARY),
-                    Subject.of(term).map(Subject::words).orElseGet(() -> Glossary.allNames(term)),
-                    () -> help.openTerm(term)))
+        .map(term ->
+            PaletteEntry.reference(
+                glossary.name(term),
+                glossary.meaning(term),
+                i18n.text(HelpMsg.GLOSSARY),
+                Subject.of(term).map(Subject::words).orElseGet(() -> Glossary.allNames(term)),
+                () -> help.openTerm(term)))
         .toList();
   }
 

@@ -86,15 +86,14 @@ final class JumpMenu extends MenuButton {
     MenuItem item =
         new MenuItem(ReplayTimeFormatter.format(mark.atMicros()) + "  " + i18n.text(mark.title()));
     item.setMnemonicParsing(false);
-    item.setOnAction(
-        e -> {
-          ReplayPlayer player = controller.player();
-          if (player != null) {
-            controller.onUserInteraction();
-            player.pause();
-            player.seek(mark.atMicros());
-          }
-        });
+    item.setOnAction(e -> {
+      ReplayPlayer player = controller.player();
+      if (player != null) {
+        controller.onUserInteraction();
+        player.pause();
+        player.seek(mark.atMicros());
+      }
+    });
     return item;
   }
 }

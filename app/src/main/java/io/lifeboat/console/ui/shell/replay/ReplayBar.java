@@ -152,12 +152,11 @@ public final class ReplayBar extends VBox {
     speed.setTooltip(Tooltips.bound(i18n.bind(ReplayMsg.WITH_KEY, ReplayMsg.SPEED, "[  ]")));
     speed
         .valueProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (!isUpdating && is != null) {
-                withPlayer(player -> player.setSpeed(is));
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (!isUpdating && is != null) {
+            withPlayer(player -> player.setSpeed(is));
+          }
+        });
     return speed;
   }
 
@@ -190,15 +189,14 @@ public final class ReplayBar extends VBox {
 
   /** Jumps, and says so if there is no target or the clock cannot show the difference. */
   private void jump(Predicate<ReplayPlayer> move) {
-    withPlayer(
-        player -> {
-          String before = ReplayTimeFormatter.format(player.requestedMicros());
-          if (!move.test(player)) {
-            showMessage.accept(i18n.text(ReplayMsg.NOTHING_THERE));
-          } else if (before.equals(ReplayTimeFormatter.format(player.requestedMicros()))) {
-            smallStepMicros = player.requestedMicros();
-          }
-        });
+    withPlayer(player -> {
+      String before = ReplayTimeFormatter.format(player.requestedMicros());
+      if (!move.test(player)) {
+        showMessage.accept(i18n.text(ReplayMsg.NOTHING_THERE));
+      } else if (before.equals(ReplayTimeFormatter.format(player.requestedMicros()))) {
+        smallStepMicros = player.requestedMicros();
+      }
+    });
   }
 
   void seekBy(long micros) {

@@ -52,11 +52,9 @@ final class CardPlacement {
 
   private static double coveredArea(Bounds place, List<Bounds> subjects) {
     return subjects.stream()
-        .mapToDouble(
-            subject ->
-                overlap(place.getMinX(), place.getMaxX(), subject.getMinX(), subject.getMaxX())
-                    * overlap(
-                        place.getMinY(), place.getMaxY(), subject.getMinY(), subject.getMaxY()))
+        .mapToDouble(subject ->
+            overlap(place.getMinX(), place.getMaxX(), subject.getMinX(), subject.getMaxX())
+                * overlap(place.getMinY(), place.getMaxY(), subject.getMinY(), subject.getMaxY()))
         .sum();
   }
 

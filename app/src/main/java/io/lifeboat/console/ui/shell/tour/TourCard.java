@@ -87,14 +87,13 @@ record TourCard(Text text, @Nullable String target, List<String> subjects) {
 
   private static Optional<Text> explanation(Failover failover, int members) {
     return Optional.ofNullable(failover.firstClientSuccessMs())
-        .map(
-            ms ->
-                Text.of(
-                    TourMsg.WHY,
-                    failover.leader() == null ? "?" : failover.leader(),
-                    DurationFormatter.ofMillis(Math.round(ms)),
-                    Quorum.of(members),
-                    members));
+        .map(ms ->
+            Text.of(
+                TourMsg.WHY,
+                failover.leader() == null ? "?" : failover.leader(),
+                DurationFormatter.ofMillis(Math.round(ms)),
+                Quorum.of(members),
+                members));
   }
 
   /** Asks for the switch only when the user has seen why it is needed. */

@@ -244,13 +244,12 @@ public final class TourView extends Pane {
   private void place(TourCard card) {
     Optional<Bounds> framed = Optional.ofNullable(card.target()).flatMap(this::boundsOf);
     frame.setVisible(framed.isPresent());
-    framed.ifPresent(
-        at ->
-            frame.resizeRelocate(
-                at.getMinX() - MARGIN,
-                at.getMinY() - MARGIN,
-                at.getWidth() + 2 * MARGIN,
-                at.getHeight() + 2 * MARGIN));
+    framed.ifPresent(at ->
+        frame.resizeRelocate(
+            at.getMinX() - MARGIN,
+            at.getMinY() - MARGIN,
+            at.getWidth() + 2 * MARGIN,
+            at.getHeight() + 2 * MARGIN));
     List<Bounds> subjects =
         Stream.concat(Stream.of(framed), card.subjects().stream().map(this::boundsOf))
             .flatMap(Optional::stream)

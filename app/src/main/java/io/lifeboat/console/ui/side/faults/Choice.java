@@ -26,12 +26,11 @@ public final class Choice<T> extends ChoiceBox<T> {
     setConverter(converter());
     accessibleTextProperty().bind(i18n.bind(what));
     valueProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (!isUpdating && is != null) {
-                onChosen.accept(is);
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (!isUpdating && is != null) {
+            onChosen.accept(is);
+          }
+        });
     i18n.languageProperty().addListener((o, was, is) -> relabel());
   }
 

@@ -80,14 +80,13 @@ public final class FaultChips extends Region {
     state.ledger().damage().stream()
         .map(InjectedDamage::node)
         .distinct()
-        .forEach(
-            node ->
-                all.add(
-                    new Entry(
-                        "damage-" + node,
-                        Text.of(FrameMsg.CHIP_DAMAGE, node),
-                        null,
-                        new RebuildNode(node))));
+        .forEach(node ->
+            all.add(
+                new Entry(
+                    "damage-" + node,
+                    Text.of(FrameMsg.CHIP_DAMAGE, node),
+                    null,
+                    new RebuildNode(node))));
     return all;
   }
 

@@ -103,12 +103,11 @@ public record FaultForm(
   public FaultForm withType(FaultType other) {
     return other.equals(type)
         ? this
-        : with(
-            draft -> {
-              draft.type = other;
-              draft.typed = Map.of();
-              draft.evenIfLast = false;
-            });
+        : with(draft -> {
+          draft.type = other;
+          draft.typed = Map.of();
+          draft.evenIfLast = false;
+        });
   }
 
   public FaultForm withTargets(TargetChoice others) {
@@ -116,11 +115,10 @@ public record FaultForm(
   }
 
   public FaultForm withSides(Collection<NodeId> a, Collection<NodeId> b) {
-    return with(
-        draft -> {
-          draft.sideA = sorted(a);
-          draft.sideB = sorted(b);
-        });
+    return with(draft -> {
+      draft.sideA = sorted(a);
+      draft.sideB = sorted(b);
+    });
   }
 
   /** Toggles an endpoint on the first side and removes it from the second. */

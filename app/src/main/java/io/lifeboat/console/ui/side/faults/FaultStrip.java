@@ -79,20 +79,19 @@ public final class FaultStrip extends HBox {
 
   public void show() {
     preview.setVisible(previewed != null);
-    buttons.forEach(
-        (fault, button) -> {
-          Optional<ActionItem> item = item(fault);
-          Optional<Command> possible = item.filter(ActionItem::isPossible).map(ActionItem::command);
-          String line =
-              i18n.text(
-                  item.map(ActionItem::statusText)
-                      .orElseGet(() -> fault.unavailableReason(display.latest())));
-          button.show(i18n.text(fault.label()), line, possible.isPresent());
-          if (fault == previewed) {
-            preview.setText(line);
-            display.previewedProperty().set(possible.orElse(null));
-          }
-        });
+    buttons.forEach((fault, button) -> {
+      Optional<ActionItem> item = item(fault);
+      Optional<Command> possible = item.filter(ActionItem::isPossible).map(ActionItem::command);
+      String line =
+          i18n.text(
+              item.map(ActionItem::statusText)
+                  .orElseGet(() -> fault.unavailableReason(display.latest())));
+      button.show(i18n.text(fault.label()), line, possible.isPresent());
+      if (fault == previewed) {
+        preview.setText(line);
+        display.previewedProperty().set(possible.orElse(null));
+      }
+    });
     custom.show(i18n, FrameMsg.CUSTOM, FrameMsg.CUSTOM_MEANS, true);
   }
 }

@@ -62,11 +62,10 @@ final class LedgerView extends BorderPane {
     lock = new ActionButton("ledger-lock", () -> healing.startAndLock(takeReason()));
     setBottom(createFooter(new LockNotice("ledger", context)));
     i18n.languageProperty()
-        .addListener(
-            (o, was, is) -> {
-              last = null;
-              rows.clear();
-            });
+        .addListener((o, was, is) -> {
+          last = null;
+          rows.clear();
+        });
   }
 
   private Node createFooter(LockNotice notice) {

@@ -59,14 +59,13 @@ final class NumbersPart extends FormPart {
     }
     isUpdating = true;
     try {
-      fields.forEach(
-          (parameter, field) -> {
-            String text = form.typed(parameter);
-            if (!field.getText().equals(text)) {
-              field.setText(text);
-            }
-            field.pseudoClassStateChanged(WRONG, new NumberInput(parameter).parse(text).isEmpty());
-          });
+      fields.forEach((parameter, field) -> {
+        String text = form.typed(parameter);
+        if (!field.getText().equals(text)) {
+          field.setText(text);
+        }
+        field.pseudoClassStateChanged(WRONG, new NumberInput(parameter).parse(text).isEmpty());
+      });
     } finally {
       isUpdating = false;
     }
@@ -110,12 +109,11 @@ final class NumbersPart extends FormPart {
     field.accessibleTextProperty().bind(i18n.bind(input.label()));
     field
         .textProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (!isUpdating) {
-                editor.change(f -> f.withParameterText(parameter, is));
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (!isUpdating) {
+            editor.change(f -> f.withParameterText(parameter, is));
+          }
+        });
     field.addEventFilter(KeyEvent.KEY_PRESSED, e -> onArrowKey(e, input, field));
     fields.put(parameter, field);
     Label unit = Labels.line(i18n.bind(input.unit()), "muted");

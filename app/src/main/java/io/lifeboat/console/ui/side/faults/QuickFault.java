@@ -64,13 +64,12 @@ public enum QuickFault {
       case SPLIT_NETWORK -> leaderInMinority(state, leader, durationMs);
       case SLOW_LINK ->
           RoleTargets.findHealthyFollower(state, leader)
-              .map(
-                  node ->
-                      new DisturbLinks(
-                          Set.of(new Link(leader, node), new Link(node, leader)),
-                          Set.of(),
-                          LinkEffect.NONE.withDelay(DELAY_MS, 0, DelayShape.UNIFORM),
-                          durationMs));
+              .map(node ->
+                  new DisturbLinks(
+                      Set.of(new Link(leader, node), new Link(node, leader)),
+                      Set.of(),
+                      LinkEffect.NONE.withDelay(DELAY_MS, 0, DelayShape.UNIFORM),
+                      durationMs));
       case DAMAGE_DATA ->
           RoleTargets.findHealthyFollower(state, leader)
               .map(node -> NemesisCommand.ChangeState.ofPrice(node, false));

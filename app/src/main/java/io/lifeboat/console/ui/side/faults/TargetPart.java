@@ -76,12 +76,11 @@ final class TargetPart extends FormPart {
   }
 
   private void selectByRole(Optional<TargetRole> wanted) {
-    editor.change(
-        f ->
-            f.withTargets(
-                wanted
-                    .map(each -> TargetChoice.of(each, seed++))
-                    .orElseGet(() -> TargetChoice.named(chosen))));
+    editor.change(f ->
+        f.withTargets(
+            wanted
+                .map(each -> TargetChoice.of(each, seed++))
+                .orElseGet(() -> TargetChoice.named(chosen))));
   }
 
   /** Clicking a name switches to selection by name. */

@@ -58,11 +58,10 @@ final class SpeakerButtons extends VBox {
 
   void show(SpeakerSheet sheet) {
     I18n i18n = link.get().i18n();
-    faults.forEach(
-        (fault, button) -> {
-          button.setText(i18n.text(SpeakerMsg.WITH_KEY, fault.label(), StageKeys.keyOf(fault)));
-          button.setDisable(!sheet.canImprovise());
-        });
+    faults.forEach((fault, button) -> {
+      button.setText(i18n.text(SpeakerMsg.WITH_KEY, fault.label(), StageKeys.keyOf(fault)));
+      button.setDisable(!sheet.canImprovise());
+    });
     heal.setText(i18n.text(SpeakerMsg.WITH_KEY, ShellCommand.HEAL_ALL.message(), "H"));
     heal.setDisable(!sheet.canImprovise());
     black.setText(i18n.text(SpeakerMsg.WITH_KEY, SpeakerMsg.BLACK, "B"));

@@ -92,11 +92,10 @@ public final class SpeakerWindow {
     window.setMinWidth(800);
     window.setMinHeight(480);
     window.getIcons().setAll(stage.getIcons());
-    window.setOnCloseRequest(
-        e -> {
-          e.consume();
-          toggle();
-        });
+    window.setOnCloseRequest(e -> {
+      e.consume();
+      toggle();
+    });
     Screen.getScreens().addListener(screenListener);
     onScreensChanged();
   }

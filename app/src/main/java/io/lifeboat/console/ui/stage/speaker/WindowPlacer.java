@@ -60,11 +60,10 @@ final class WindowPlacer {
     stop();
     if (!choice.isFullScreen() || !choice.stage().containsCentreOf(areaOf(stage))) {
       if (stage.isFullScreen() || stage.isMaximized()) {
-        steps.add(
-            () -> {
-              stage.setFullScreen(false);
-              stage.setMaximized(false);
-            });
+        steps.add(() -> {
+          stage.setFullScreen(false);
+          stage.setMaximized(false);
+        });
       }
       steps.add(() -> move(stage, choice.stage()));
     }

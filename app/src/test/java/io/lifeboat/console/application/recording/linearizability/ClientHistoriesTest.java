@@ -257,14 +257,11 @@ class ClientHistoriesTest {
 
   @Test
   void rejectsOverlappingInvokesInvalidUtf8AndDeepNesting() {
-    assertThatThrownBy(
-            () ->
-                parse(
-                    "{:process 0 :type :invoke :f :read}\n\n  {:process 0 :type :invoke :f :read}"))
+    assertThatThrownBy(() ->
+            parse("{:process 0 :type :invoke :f :read}\n\n  {:process 0 :type :invoke :f :read}"))
         .hasMessageContaining("line 3, column 13");
-    assertThatThrownBy(
-            () ->
-                HistoryFile.parse(new byte[] {'{', '\n', ':', (byte) 0xff}, HistoryOptions.JEPSEN))
+    assertThatThrownBy(() ->
+            HistoryFile.parse(new byte[] {'{', '\n', ':', (byte) 0xff}, HistoryOptions.JEPSEN))
         .hasMessageContaining("line 2, column 2");
     assertThatThrownBy(() -> parse("[".repeat(100_000))).hasMessageContaining("deep");
     assertThatThrownBy(() -> parse("{" + "#_".repeat(100_000))).hasMessageContaining("deep");

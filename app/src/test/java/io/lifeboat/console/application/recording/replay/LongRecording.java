@@ -144,13 +144,12 @@ final class LongRecording {
     }
     numbers.appendTail(out);
     Matcher ids = ID.matcher(out);
-    return ids.replaceAll(
-        id ->
-            "\""
-                + id.group(1)
-                + "\":\""
-                + id.group(2)
-                + (Long.parseLong(id.group(3)) + round * 1_000L)
-                + "\"");
+    return ids.replaceAll(id ->
+        "\""
+            + id.group(1)
+            + "\":\""
+            + id.group(2)
+            + (Long.parseLong(id.group(3)) + round * 1_000L)
+            + "\"");
   }
 }

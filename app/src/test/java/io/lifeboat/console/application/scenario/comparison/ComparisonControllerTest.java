@@ -50,13 +50,12 @@ class ComparisonControllerTest {
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(5))
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              for (Runnable task = home.poll(); task != null; task = home.poll()) {
-                task.run();
-              }
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          for (Runnable task = home.poll(); task != null; task = home.poll()) {
+            task.run();
+          }
+          return condition.getAsBoolean();
+        });
   }
 
   private static ComparisonMsg said(ComparisonController comparisons) {
@@ -75,11 +74,10 @@ class ComparisonControllerTest {
   void runsVariantsSequentiallyAndReportsProgress() {
     List<String> ran = new ArrayList<>();
     ComparisonController comparisons =
-        createController(
-            (scenario, config, variant) -> {
-              ran.add(variant.name() + " " + config.seed() + " " + config.policy().fileName());
-              return ComparedRuns.run(scenario.name(), config.seed(), variant);
-            });
+        createController((scenario, config, variant) -> {
+          ran.add(variant.name() + " " + config.seed() + " " + config.policy().fileName());
+          return ComparedRuns.run(scenario.name(), config.seed(), variant);
+        });
     comparisons.run(ORDER);
     assertThat(comparisons.isBusy()).isTrue();
     until(() -> !comparisons.isBusy());
@@ -104,12 +102,11 @@ class ComparisonControllerTest {
     CountDownLatch go = new CountDownLatch(1);
     AtomicInteger ran = new AtomicInteger();
     ComparisonController comparisons =
-        createController(
-            (scenario, config, variant) -> {
-              ran.incrementAndGet();
-              go.await();
-              return ComparedRuns.run(scenario.name(), config.seed(), variant);
-            });
+        createController((scenario, config, variant) -> {
+          ran.incrementAndGet();
+          go.await();
+          return ComparedRuns.run(scenario.name(), config.seed(), variant);
+        });
     comparisons.run(ORDER);
     comparisons.run(ORDER);
     comparisons.open(Path.of("nowhere.json"));
@@ -123,18 +120,17 @@ class ComparisonControllerTest {
   void cancelInterruptsOnceAndKeepsPartialResults() {
     AtomicInteger interruptions = new AtomicInteger();
     ComparisonController comparisons =
-        createController(
-            (scenario, config, variant) -> {
-              if (variant.level() != ToleranceLevel.NONE) {
-                try {
-                  new CountDownLatch(1).await();
-                } catch (InterruptedException e) {
-                  interruptions.incrementAndGet();
-                  throw e;
-                }
-              }
-              return ComparedRuns.run(scenario.name(), config.seed(), variant);
-            });
+        createController((scenario, config, variant) -> {
+          if (variant.level() != ToleranceLevel.NONE) {
+            try {
+              new CountDownLatch(1).await();
+            } catch (InterruptedException e) {
+              interruptions.incrementAndGet();
+              throw e;
+            }
+          }
+          return ComparedRuns.run(scenario.name(), config.seed(), variant);
+        });
     comparisons.cancel();
     comparisons.run(ORDER);
     until(() -> Objects.requireNonNull(comparisons.progress()).number() == 2);
@@ -153,16 +149,15 @@ class ComparisonControllerTest {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);
     ComparisonController comparisons =
-        createController(
-            (scenario, config, variant) -> {
-              begun.countDown();
-              try {
-                new CountDownLatch(1).await();
-              } finally {
-                ended.countDown();
-              }
-              throw new AssertionError("never reached");
-            });
+        createController((scenario, config, variant) -> {
+          begun.countDown();
+          try {
+            new CountDownLatch(1).await();
+          } finally {
+            ended.countDown();
+          }
+          throw new AssertionError("never reached");
+        });
     comparisons.close();
     comparisons.run(ORDER);
     until(() -> begun.getCount() == 0);
@@ -173,10 +168,9 @@ class ComparisonControllerTest {
   @Test
   void showsErrorMessageWhenRunFails() {
     ComparisonController comparisons =
-        createController(
-            (scenario, config, variant) -> {
-              throw new IllegalStateException("no space left");
-            });
+        createController((scenario, config, variant) -> {
+          throw new IllegalStateException("no space left");
+        });
     comparisons.run(ORDER);
     until(() -> !comparisons.isBusy());
     assertThat(note(comparisons).error()).isTrue();

@@ -60,14 +60,13 @@ class AlarmClusterTest {
       cluster.submit(new NemesisCommand.HealAll("the end of the test"));
       await()
           .atMost(LIMIT)
-          .until(
-              () -> {
-                store.submit(new AlarmAction.AcknowledgeAll()); // also what comes on the way back
-                ConsoleState now = store.latest();
-                return now.service().leaderReady()
-                    && now.alarms().active().stream()
-                        .noneMatch(line -> line.priority() == AlarmPriority.CRITICAL);
-              });
+          .until(() -> {
+            store.submit(new AlarmAction.AcknowledgeAll()); // also what comes on the way back
+            ConsoleState now = store.latest();
+            return now.service().leaderReady()
+                && now.alarms().active().stream()
+                    .noneMatch(line -> line.priority() == AlarmPriority.CRITICAL);
+          });
     }
   }
 

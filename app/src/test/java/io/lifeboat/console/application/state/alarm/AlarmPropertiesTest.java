@@ -162,12 +162,11 @@ class AlarmPropertiesTest {
       assertThat(Collections.disjoint(Alarms.keys(alarms.active()), Alarms.keys(alarms.shelved())))
           .isTrue();
       assertThat(alarms.shelved())
-          .allSatisfy(
-              line ->
-                  assertThat(line.shelvedUntilMicros())
-                      .isBetween(
-                          trial.step * STEP_MICROS,
-                          trial.step * STEP_MICROS + ShelvingPeriod.AN_HOUR.micros()));
+          .allSatisfy(line ->
+              assertThat(line.shelvedUntilMicros())
+                  .isBetween(
+                      trial.step * STEP_MICROS,
+                      trial.step * STEP_MICROS + ShelvingPeriod.AN_HOUR.micros()));
       assertThat(alarms.listedAlarms().size() + alarms.summarizedAlarms().size())
           .isEqualTo(alarms.active().size());
     }

@@ -54,10 +54,8 @@ class ServiceBarTest {
   void longReportIsJoinedIntoFewBars() {
     List<ServiceBar> periods =
         LongStream.range(0, 3_600)
-            .mapToObj(
-                at ->
-                    new ServiceBar(
-                        at * 1_000_000, (at + 1) * 1_000_000, ClientSamples.SERVED, 1, 0))
+            .mapToObj(at ->
+                new ServiceBar(at * 1_000_000, (at + 1) * 1_000_000, ClientSamples.SERVED, 1, 0))
             .toList();
 
     ServiceHistory history = ServiceHistory.ofPeriods(3_600_000_000L, periods, List.of(), true);

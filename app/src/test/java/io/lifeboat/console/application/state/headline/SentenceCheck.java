@@ -152,9 +152,8 @@ public final class SentenceCheck {
 
   private boolean wasLost(Object node, Class<? extends Fact> how, long sinceMicros) {
     return truth.losses.stream()
-        .anyMatch(
-            loss ->
-                loss.node().equals(node) && loss.kind() == how && loss.atMicros() >= sinceMicros);
+        .anyMatch(loss ->
+            loss.node().equals(node) && loss.kind() == how && loss.atMicros() >= sinceMicros);
   }
 
   void status(ServiceState service) {

@@ -62,10 +62,8 @@ final class Truth {
         if (reports == null) {
           knowsDueTimes = false;
         } else {
-          reports.forEach(
-              due ->
-                  requests.merge(
-                      due.slotMs() * 1_000 + 125_000, due.counts(), RequestCounts::plus));
+          reports.forEach(due ->
+              requests.merge(due.slotMs() * 1_000 + 125_000, due.counts(), RequestCounts::plus));
           if (reports.stream().anyMatch(due -> due.counts().notServed() > 0)) {
             failureReportedMicros = record.atMicros();
           }

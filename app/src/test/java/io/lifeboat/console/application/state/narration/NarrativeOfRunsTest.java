@@ -57,13 +57,11 @@ class NarrativeOfRunsTest {
             new Run("slow-links", NarrativeOfRunsTest::slowLinks),
             new Run("damage-found", DamageRun::facts),
             new Run("degraded", DegradationRun::facts))
-        .flatMap(
-            run ->
-                Stream.of(Language.values())
-                    .map(
-                        language ->
-                            DynamicTest.dynamicTest(
-                                run.name() + " " + language.tag(), () -> compare(run, language))));
+        .flatMap(run ->
+            Stream.of(Language.values())
+                .map(language ->
+                    DynamicTest.dynamicTest(
+                        run.name() + " " + language.tag(), () -> compare(run, language))));
   }
 
   private static void compare(Run run, Language language) {

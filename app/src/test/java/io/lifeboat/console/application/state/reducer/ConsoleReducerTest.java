@@ -255,16 +255,15 @@ class ConsoleReducerTest {
   void comparesDigestsAtSameIndex(String situation, Facts facts, String expected) {
     List<String> told =
         facts.state().nodes().stream()
-            .map(
-                n ->
-                    n.digest() == null
-                        ? "-"
-                        : switch (ReplicaChecksum.of(facts.state(), n).standing()) {
-                              case AGREES -> "=";
-                              case DIFFERS, DISPUTED -> "!";
-                              default -> "?";
-                            }
-                            + n.digestIndex())
+            .map(n ->
+                n.digest() == null
+                    ? "-"
+                    : switch (ReplicaChecksum.of(facts.state(), n).standing()) {
+                          case AGREES -> "=";
+                          case DIFFERS, DISPUTED -> "!";
+                          default -> "?";
+                        }
+                        + n.digestIndex())
             .toList();
     assertThat(String.join(" ", told)).as(situation).isEqualTo(expected);
   }

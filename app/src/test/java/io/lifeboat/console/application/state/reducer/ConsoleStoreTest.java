@@ -117,10 +117,9 @@ class ConsoleStoreTest {
 
       await()
           .atMost(LIMIT)
-          .until(
-              () ->
-                  store.latest().events().stream()
-                      .anyMatch(event -> event.title().arguments().contains(84L)));
+          .until(() ->
+              store.latest().events().stream()
+                  .anyMatch(event -> event.title().arguments().contains(84L)));
     }
   }
 }

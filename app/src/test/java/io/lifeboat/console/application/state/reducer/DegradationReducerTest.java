@@ -170,12 +170,11 @@ class DegradationReducerTest {
     Health health = Degradations.health(true, 12);
     List<ClassTreatment> forced =
         Degradations.table(ServiceLevel.REDUCED).stream()
-            .map(
-                each ->
-                    each.treatment() == Treatment.FULL
-                        ? each
-                        : new ClassTreatment(
-                            each.kind(), each.priority(), each.treatment(), TreatmentCause.SWITCH))
+            .map(each ->
+                each.treatment() == Treatment.FULL
+                    ? each
+                    : new ClassTreatment(
+                        each.kind(), each.priority(), each.treatment(), TreatmentCause.SWITCH))
             .toList();
     Facts facts =
         Facts.healthy(3)

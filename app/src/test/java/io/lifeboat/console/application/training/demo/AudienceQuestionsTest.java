@@ -106,9 +106,8 @@ class AudienceQuestionsTest {
     return Stream.ofNullable(part.notes())
         .flatMap(AudienceQuestionsTest::both)
         .map(notes -> OFTEN_ASKED.matcher(notes).replaceAll(""))
-        .anyMatch(
-            notes ->
-                ASKS.matcher(notes).find() || (!isQuestion(part) && INVITES.matcher(notes).find()));
+        .anyMatch(notes ->
+            ASKS.matcher(notes).find() || (!isQuestion(part) && INVITES.matcher(notes).find()));
   }
 
   /** A fault answers a prediction, and a switch answers a choice. */

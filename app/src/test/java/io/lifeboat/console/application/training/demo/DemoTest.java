@@ -240,23 +240,21 @@ class DemoTest {
 
   @Test
   void refusesMisspeltPlaceholder() {
-    assertThatThrownBy(
-            () ->
-                DemoParser.parse(
-                    "demo.json", "{\"title\": \"T\", \"parts\": [{\"say\": \"{leeder} leads\"}]}"))
+    assertThatThrownBy(() ->
+            DemoParser.parse(
+                "demo.json", "{\"title\": \"T\", \"parts\": [{\"say\": \"{leeder} leads\"}]}"))
         .hasMessageContaining("{leeder}");
   }
 
   @Test
   void reportsErrorWithLocation() {
-    assertThatThrownBy(
-            () ->
-                DemoParser.parse(
-                    "demo.json",
-                    """
-                    {"id": "x", "title": {"en": "X", "zh": "X"}, "minutes": 1,
-                     "parts": [{"say": {"en": "a", "zh": "b"}, "until": "someday"}]}
-                    """))
+    assertThatThrownBy(() ->
+            DemoParser.parse(
+                "demo.json",
+                """
+                {"id": "x", "title": {"en": "X", "zh": "X"}, "minutes": 1,
+                 "parts": [{"say": {"en": "a", "zh": "b"}, "until": "someday"}]}
+                """))
         .isInstanceOf(BadScenarioException.class)
         .hasMessageStartingWith("demo.json:2:")
         .hasMessageContaining("leader-ready");

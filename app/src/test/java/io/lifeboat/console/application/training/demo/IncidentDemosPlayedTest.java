@@ -28,18 +28,12 @@ class IncidentDemosPlayedTest {
     Map<String, Future<?>> plays = new TreeMap<>();
     try (ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE)) {
       BuiltInIncidents.all()
-          .forEach(
-              incident ->
-                  plays.put(
-                      incident.id(), pool.submit(() -> play(incident.demo().withAuto(true)))));
+          .forEach(incident ->
+              plays.put(incident.id(), pool.submit(() -> play(incident.demo().withAuto(true)))));
     }
     SoftAssertions softly = new SoftAssertions();
-    plays.forEach(
-        (name, play) ->
-            softly
-                .assertThatCode(play::get)
-                .as(name + ", seed " + SEED)
-                .doesNotThrowAnyException());
+    plays.forEach((name, play) ->
+        softly.assertThatCode(play::get).as(name + ", seed " + SEED).doesNotThrowAnyException());
     softly.assertAll();
   }
 

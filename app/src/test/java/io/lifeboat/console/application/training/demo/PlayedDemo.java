@@ -73,14 +73,13 @@ final class PlayedDemo implements AutoCloseable {
     this.cluster = cluster;
     store = ConsoleStore.of(cluster);
     commands = new CommandService(cluster, store::latest);
-    cluster.subscribe(
-        record -> {
-          if (record.fact() instanceof Fact.FaultChanged fault
-              && fault.phase() == FaultPhase.RUNNING
-              && record.cause() != null) {
-            injected.add(record.cause());
-          }
-        });
+    cluster.subscribe(record -> {
+      if (record.fact() instanceof Fact.FaultChanged fault
+          && fault.phase() == FaultPhase.RUNNING
+          && record.cause() != null) {
+        injected.add(record.cause());
+      }
+    });
   }
 
   static PlayedDemo on(Demo demo, long seed) throws Exception {
@@ -101,14 +100,13 @@ final class PlayedDemo implements AutoCloseable {
     Awaitility.await(run.demo().id())
         .atMost(limit)
         .pollInterval(TICK)
-        .until(
-            () -> {
-              tick();
-              if (presses.test(run)) {
-                run.skipToNext();
-              }
-              return run.isOver();
-            });
+        .until(() -> {
+          tick();
+          if (presses.test(run)) {
+            run.skipToNext();
+          }
+          return run.isOver();
+        });
   }
 
   private void tick() {
@@ -154,9 +152,8 @@ final class PlayedDemo implements AutoCloseable {
   List<Integer> breaking() {
     List<Demo.Part> all = run.demo().parts();
     return IntStream.rangeClosed(1, all.size())
-        .filter(
-            each ->
-                all.get(each - 1).steps().stream().map(Step::action).anyMatch(PlayedDemo::isFault))
+        .filter(each ->
+            all.get(each - 1).steps().stream().map(Step::action).anyMatch(PlayedDemo::isFault))
         .boxed()
         .toList();
   }

@@ -59,10 +59,9 @@ class SlowMotionTest {
     List<Long> leftInEachFrame =
         LongStream.iterate(0, ran -> !election.isOver(ran), ran -> ran + FRAME_MICROS)
             .mapToObj(election::stateAt)
-            .flatMap(
-                state ->
-                    state.elections().timers().byNode().values().stream()
-                        .map(timer -> timer.leftMs(state.nowMicros())))
+            .flatMap(state ->
+                state.elections().timers().byNode().values().stream()
+                    .map(timer -> timer.leftMs(state.nowMicros())))
             .filter(left -> left > 0)
             .toList();
 

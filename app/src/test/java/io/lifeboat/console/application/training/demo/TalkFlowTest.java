@@ -209,12 +209,11 @@ class TalkFlowTest {
 
     assertThat(TalkLesson.allOf(demo, second.figures()))
         .singleElement()
-        .satisfies(
-            lesson -> {
-              assertThat(lesson.rule().english()).isEqualTo("Seen.");
-              assertThat(lesson.before().value()).hasValue(5);
-              assertThat(lesson.figure().value()).hasValue(4);
-            });
+        .satisfies(lesson -> {
+          assertThat(lesson.rule().english()).isEqualTo("Seen.");
+          assertThat(lesson.before().value()).hasValue(5);
+          assertThat(lesson.figure().value()).hasValue(4);
+        });
   }
 
   @Test

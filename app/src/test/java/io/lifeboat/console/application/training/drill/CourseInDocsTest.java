@@ -61,12 +61,11 @@ class CourseInDocsTest {
   void slotsFitHalfDayAndFullDay() {
     List<Integer> minutes =
         chapters()
-            .map(
-                text ->
-                    SLOT.matcher(text)
-                        .results()
-                        .mapToInt(slot -> Integer.parseInt(slot.group(1)))
-                        .sum())
+            .map(text ->
+                SLOT.matcher(text)
+                    .results()
+                    .mapToInt(slot -> Integer.parseInt(slot.group(1)))
+                    .sum())
             .toList();
 
     assertThat(minutes).hasSameSizeAs(BuiltInDrills.Chapter.values());
@@ -79,13 +78,12 @@ class CourseInDocsTest {
     assertThat(chapters()).allMatch(text -> text.contains("**Blind:**"));
     assertThat(BLIND.matcher(page).results())
         .hasSize(3)
-        .allSatisfy(
-            each ->
-                assertThat(
-                        (each.group(1) == null ? OnCall.IN_CONSOLE : OnCall.IN_TERMINAL)
-                            .draw(Long.parseLong(each.group(2)))
-                            .id())
-                    .isEqualTo("on-call-" + each.group(3)));
+        .allSatisfy(each ->
+            assertThat(
+                    (each.group(1) == null ? OnCall.IN_CONSOLE : OnCall.IN_TERMINAL)
+                        .draw(Long.parseLong(each.group(2)))
+                        .id())
+                .isEqualTo("on-call-" + each.group(3)));
   }
 
   @Test
@@ -129,16 +127,15 @@ class CourseInDocsTest {
   /** Formats each drill's number, title, name and time limit in minutes. */
   private static List<String> drills(String format) {
     return IntStream.range(0, BuiltInDrills.ALL.size())
-        .mapToObj(
-            i -> {
-              Drill drill = BuiltInDrills.load(BuiltInDrills.ALL.get(i));
-              BigDecimal minutes = BigDecimal.valueOf(drill.limits().timeMs() / 60_000.0);
-              return format.formatted(
-                  i + 1,
-                  drill.title().english(),
-                  drill.id(),
-                  minutes.stripTrailingZeros().toPlainString());
-            })
+        .mapToObj(i -> {
+          Drill drill = BuiltInDrills.load(BuiltInDrills.ALL.get(i));
+          BigDecimal minutes = BigDecimal.valueOf(drill.limits().timeMs() / 60_000.0);
+          return format.formatted(
+              i + 1,
+              drill.title().english(),
+              drill.id(),
+              minutes.stripTrailingZeros().toPlainString());
+        })
         .toList();
   }
 

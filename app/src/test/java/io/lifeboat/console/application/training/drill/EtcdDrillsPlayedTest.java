@@ -290,9 +290,8 @@ class EtcdDrillsPlayedTest {
   void listedCommandsEarnFullPoints() {
     checkAll(
         BuiltInDrills.WITH_ETCD.reversed().stream()
-            .map(
-                name ->
-                    new Script(name, String.join("\n", TypedSolution.of(load(name))), "Observed"))
+            .map(name ->
+                new Script(name, String.join("\n", TypedSolution.of(load(name))), "Observed"))
             .toList(),
         EtcdDrillsPlayedTest::assertSolves);
   }
@@ -430,20 +429,18 @@ class EtcdDrillsPlayedTest {
           Path home = folder.resolve(Integer.toString(runs.size()));
           runs.put(
               script,
-              pool.submit(
-                  () -> {
-                    check.run(script, Files.createDirectories(home));
-                    return script;
-                  }));
+              pool.submit(() -> {
+                check.run(script, Files.createDirectories(home));
+                return script;
+              }));
         }
       }
     }
-    runs.forEach(
-        (script, run) ->
-            softly
-                .assertThatCode(run::get)
-                .as("%s, seed %d", script, TerminalPlay.SEED)
-                .doesNotThrowAnyException());
+    runs.forEach((script, run) ->
+        softly
+            .assertThatCode(run::get)
+            .as("%s, seed %d", script, TerminalPlay.SEED)
+            .doesNotThrowAnyException());
     softly.assertAll();
   }
 }

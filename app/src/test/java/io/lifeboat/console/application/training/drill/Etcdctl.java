@@ -71,14 +71,13 @@ record Etcdctl(OracleWitness witness) {
   /** The member's own copy, which it has without a quorum too. */
   Optional<Map<String, String>> readAll(NodeId node) {
     return run(node, "get", "", "--prefix", "--consistency=s", "-w", "json")
-        .map(
-            json -> {
-              Map<String, String> copy = new TreeMap<>();
-              for (JsonNode entry : JsonMappers.ONE_LINE.readTree(json).path("kvs")) {
-                copy.put(decode(entry.path("key")), decode(entry.path("value")));
-              }
-              return copy;
-            });
+        .map(json -> {
+          Map<String, String> copy = new TreeMap<>();
+          for (JsonNode entry : JsonMappers.ONE_LINE.readTree(json).path("kvs")) {
+            copy.put(decode(entry.path("key")), decode(entry.path("value")));
+          }
+          return copy;
+        });
   }
 
   private static String decode(JsonNode text) {

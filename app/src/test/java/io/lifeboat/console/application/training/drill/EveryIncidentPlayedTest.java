@@ -63,15 +63,12 @@ class EveryIncidentPlayedTest {
     playAll(
             Integer.getInteger("incident.runs", 1),
             (incident, seed) -> runner.run(incident.scenario(), seed, record -> {}))
-        .forEach(
-            (name, report) -> {
-              List<CheckResult> others =
-                  report.checks().stream()
-                      .filter(check -> check.verdict() != Verdict.HOLDS)
-                      .toList();
-              log.warn("{}: {} {}", name, report.verdict(), others);
-              softly.assertThat(others).as(name).isEmpty();
-            });
+        .forEach((name, report) -> {
+          List<CheckResult> others =
+              report.checks().stream().filter(check -> check.verdict() != Verdict.HOLDS).toList();
+          log.warn("{}: {} {}", name, report.verdict(), others);
+          softly.assertThat(others).as(name).isEmpty();
+        });
     softly.assertAll();
   }
 }

@@ -159,11 +159,9 @@ class FourTraineesTest {
     try (ExecutorService pool = Executors.newFixedThreadPool(AT_ONCE)) {
       drills
           .filter(each -> each.drill().id().matches(System.getProperty("drill.names", ".*")))
-          .forEach(
-              each ->
-                  plays.put(
-                      each.drill().id(),
-                      pool.submit(() -> play(each.drill(), each.seed(), order))));
+          .forEach(each ->
+              plays.put(
+                  each.drill().id(), pool.submit(() -> play(each.drill(), each.seed(), order))));
     }
     for (Map.Entry<String, Future<PlayedDrill>> each : plays.entrySet()) {
       PlayedDrill played = each.getValue().get();

@@ -48,12 +48,11 @@ final class HarmfulShortcuts {
       cluster
           .submit(shortcutFor(right.get(answered++), seen), Actor.OPERATOR)
           .outcome()
-          .thenAccept(
-              outcome -> {
-                if (outcome instanceof Outcome.Fail) {
-                  turnEverythingOff(seen);
-                }
-              });
+          .thenAccept(outcome -> {
+            if (outcome instanceof Outcome.Fail) {
+              turnEverythingOff(seen);
+            }
+          });
     }
   }
 

@@ -101,11 +101,10 @@ final class IncidentTrainee implements FactListener {
   private static List<NodeId> subjectsOf(AlarmKind kind, ConsoleState seen) {
     return seen.alarms().active().stream()
         .filter(line -> line.key().kind() == kind)
-        .flatMap(
-            line ->
-                line.key().subject() instanceof AlarmSubject.Node(NodeId node)
-                    ? Stream.of(node)
-                    : Stream.of())
+        .flatMap(line ->
+            line.key().subject() instanceof AlarmSubject.Node(NodeId node)
+                ? Stream.of(node)
+                : Stream.of())
         .toList();
   }
 
@@ -138,11 +137,10 @@ final class IncidentTrainee implements FactListener {
       say(MalfunctionKind.PARTITION, unreached);
     } else if (silent.size() <= 2
         && nodes(seen, NodeStatus.RUNNING).size() == seen.nodes().size()) {
-      silent.forEach(
-          ends ->
-              say(
-                  MalfunctionKind.LINK_CUT,
-                  ends.stream().filter(end -> !end.isClient()).sorted().toList()));
+      silent.forEach(ends ->
+          say(
+              MalfunctionKind.LINK_CUT,
+              ends.stream().filter(end -> !end.isClient()).sorted().toList()));
     }
   }
 

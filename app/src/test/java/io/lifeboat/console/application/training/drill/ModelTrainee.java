@@ -165,11 +165,10 @@ final class ModelTrainee implements FactListener {
       case Fact.NodeKilled f -> ledBeforeItEnded.put(f.node(), f.node().equals(lastLeader));
       case Fact.Traffic f ->
           f.links()
-              .forEach(
-                  link -> {
-                    spokeMicros.put(link.from(), seen.atMicros());
-                    count(link);
-                  });
+              .forEach(link -> {
+                spokeMicros.put(link.from(), seen.atMicros());
+                count(link);
+              });
       case Fact.NodeLevels f -> spokeMicros.put(f.node(), seen.atMicros());
       case Fact.MessageSent f -> spokeMicros.put(f.from(), seen.atMicros());
       case Fact.CommandCompleted f -> {

@@ -154,15 +154,12 @@ final class OracleInspection {
     List<Fact.GatewayFigures> known = figuresUntil(at);
     return IntStream.of(2, 3, 5)
         .mapToObj(seconds -> dueIn(new Oracle.Span(at - seconds * Oracle.SECOND, at), known))
-        .mapToDouble(
-            slots ->
-                Math.max(
-                    share(sum(slots.stream()), 1),
-                    share(
-                        sum(
-                            slots.stream()
-                                .filter(slot -> slot.priority() == RequestPriority.CRITICAL)),
-                        0)));
+        .mapToDouble(slots ->
+            Math.max(
+                share(sum(slots.stream()), 1),
+                share(
+                    sum(slots.stream().filter(slot -> slot.priority() == RequestPriority.CRITICAL)),
+                    0)));
   }
 
   private static double share(RequestCounts counts, double withoutRequests) {
@@ -172,11 +169,10 @@ final class OracleInspection {
   private Oracle.Refusal refusalAtBest(Oracle.Span span) {
     long drainedAt =
         witness
-            .timesOf(
-                fact ->
-                    fact instanceof Fact.GatewayFigures f
-                        && f.priorities().stream().mapToInt(PriorityFigures::waiting).sum()
-                            < HALF_OF_QUEUE)
+            .timesOf(fact ->
+                fact instanceof Fact.GatewayFigures f
+                    && f.priorities().stream().mapToInt(PriorityFigures::waiting).sum()
+                        < HALF_OF_QUEUE)
             .stream()
             .filter(span::contains)
             .findFirst()
@@ -310,11 +306,10 @@ final class OracleInspection {
       if (answer.isEmpty() && witness.isSpoiled(node)) {
         return Oracle.Verdict.of(false, node + " was damaged and cannot be read");
       }
-      answer.ifPresent(
-          copy -> {
-            copies.put(node, copy);
-            asked.forEach(key -> operations.add(asRead(key, copy.get(key), safe)));
-          });
+      answer.ifPresent(copy -> {
+        copies.put(node, copy);
+        asked.forEach(key -> operations.add(asRead(key, copy.get(key), safe)));
+      });
     }
     return Oracle.judgeData(stored, copies, operations, declaredLoss());
   }
@@ -373,11 +368,10 @@ final class OracleInspection {
   /** From the last backup before the malfunction, or else the start, to the recovery. */
   private Oracle.Span declaredLoss() {
     List<Long> recoveries =
-        witness.timesOf(
-            fact ->
-                fact instanceof Fact.BackupRestored
-                    || fact instanceof Fact.HistoryRestarted
-                    || fact instanceof Fact.QuorumRecovered);
+        witness.timesOf(fact ->
+            fact instanceof Fact.BackupRestored
+                || fact instanceof Fact.HistoryRestarted
+                || fact instanceof Fact.QuorumRecovered);
     if (!goals.has("loss") || recoveries.isEmpty()) {
       return Oracle.Span.NEVER;
     }

@@ -95,13 +95,12 @@ record OracleSettings(
     start.switchesOn.stream()
         .filter(name -> !switchesOn.contains(name))
         .forEach(name -> left.add("switch " + name));
-    forced.forEach(
-        (name, position) -> {
-          boolean sheds = isOverloaded && position == SwitchPosition.FORCED_ON;
-          if (position != start.forced.get(name) && !sheds) {
-            left.add("force-switch " + name);
-          }
-        });
+    forced.forEach((name, position) -> {
+      boolean sheds = isOverloaded && position == SwitchPosition.FORCED_ON;
+      if (position != start.forced.get(name) && !sheds) {
+        left.add("force-switch " + name);
+      }
+    });
     if (chosen != start.chosen && !(isOverloaded && chosen != ServiceLevel.NORMAL)) {
       left.add("choose-level " + chosen);
     }

@@ -154,13 +154,12 @@ final class OracleWitness implements FactListener {
   /** The drill's first write of a key has the right value. */
   String rightValue(String key) {
     return all(Fact.CommandRequested.class).stream()
-        .flatMap(
-            each ->
-                each.actor() == Actor.SCRIPT
-                        && each.command() instanceof OperatorCommand.ClientWrite write
-                        && write.key().equals(key)
-                    ? Stream.of(write.value())
-                    : Stream.empty())
+        .flatMap(each ->
+            each.actor() == Actor.SCRIPT
+                    && each.command() instanceof OperatorCommand.ClientWrite write
+                    && write.key().equals(key)
+                ? Stream.of(write.value())
+                : Stream.empty())
         .findFirst()
         .orElseThrow();
   }

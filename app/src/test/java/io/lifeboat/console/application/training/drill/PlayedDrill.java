@@ -37,13 +37,8 @@ record PlayedDrill(
     DrillProgress progress = reducer.progress();
     return IntStream.range(0, progress.malfunctions().size())
         .filter(i -> !progress.evidence().clues().containsKey(i))
-        .filter(
-            i ->
-                progress
-                    .evidence()
-                    .outputs()
-                    .transcriptOf(progress.malfunctions().get(i))
-                    .isEmpty())
+        .filter(i ->
+            progress.evidence().outputs().transcriptOf(progress.malfunctions().get(i)).isEmpty())
         .mapToObj(i -> progress.malfunctions().get(i).kind())
         .toList();
   }
@@ -68,22 +63,21 @@ record PlayedDrill(
         Awaitility.await()
             .atMost(Duration.ofMillis(drill.limits().timeMs() + 150_000))
             .pollInterval(Duration.ofMillis(150))
-            .until(
-                () -> {
-                  if (drill.isIncident()
-                      && order != ModelTrainee.Order.IDLE
-                      && order != ModelTrainee.Order.NEVER_DIAGNOSES) {
-                    onCall.act();
-                  }
-                  if (order == ModelTrainee.Order.HARMFUL) {
-                    harm.act();
-                  }
-                  if (!onCall.isAwaitingVerdict()) {
-                    trainee.act();
-                  }
-                  DrillStatus.Phase phase = session.status().phase();
-                  return phase == DrillStatus.Phase.OVER || phase == DrillStatus.Phase.FAILED;
-                });
+            .until(() -> {
+              if (drill.isIncident()
+                  && order != ModelTrainee.Order.IDLE
+                  && order != ModelTrainee.Order.NEVER_DIAGNOSES) {
+                onCall.act();
+              }
+              if (order == ModelTrainee.Order.HARMFUL) {
+                harm.act();
+              }
+              if (!onCall.isAwaitingVerdict()) {
+                trainee.act();
+              }
+              DrillStatus.Phase phase = session.status().phase();
+              return phase == DrillStatus.Phase.OVER || phase == DrillStatus.Phase.FAILED;
+            });
         DrillStatus status = session.status();
         DrillReducer reducer = session.reducer();
         writer.close();

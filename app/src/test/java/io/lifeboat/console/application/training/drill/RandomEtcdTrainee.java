@@ -181,36 +181,33 @@ final class RandomEtcdTrainee {
   private void planCommand(Command command) {
     boolean changesMembers =
         command instanceof OperatorCommand.AddNode || command instanceof OperatorCommand.RemoveNode;
-    steps.add(
-        () -> {
-          if (!blunders.spoils(command)) {
-            long limit = witness.now() + RETRY_SECONDS * Oracle.SECOND;
-            while (!carryOut(command) && changesMembers && witness.now() < limit) {
-              witness.await(1, () -> false);
-            }
-          }
-        });
+    steps.add(() -> {
+      if (!blunders.spoils(command)) {
+        long limit = witness.now() + RETRY_SECONDS * Oracle.SECOND;
+        while (!carryOut(command) && changesMembers && witness.now() < limit) {
+          witness.await(1, () -> false);
+        }
+      }
+    });
   }
 
   private void planTyping(String... words) {
-    steps.add(
-        () -> {
-          if (!blunders.omits(words[0])) {
-            type(words);
-          }
-        });
+    steps.add(() -> {
+      if (!blunders.omits(words[0])) {
+        type(words);
+      }
+    });
   }
 
   /** After the compaction, the members' hashes are equal again. */
   private void overwrite(NodeId node) {
     witness
         .wrongKey(node)
-        .ifPresent(
-            key -> {
-              blunders.note("overwrites " + key);
-              type("put", key, witness.rightValue(key));
-              type("compact", "--physical", revision());
-            });
+        .ifPresent(key -> {
+          blunders.note("overwrites " + key);
+          type("put", key, witness.rightValue(key));
+          type("compact", "--physical", revision());
+        });
   }
 
   /** A start's flags replace those of the last one, so a start without any sets them back. */

@@ -80,21 +80,19 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
     boolean areTasksOver() {
       return Objects.requireNonNull(session.reducer().progress()).tasks().stream()
           .filter(each -> !each.task().id().equals("hand-over"))
-          .allMatch(
-              each ->
-                  each.stage().isOver()
-                      || each.task().standard() instanceof Standard.Standing
-                      || each.task().standard() instanceof Standard.Acknowledge);
+          .allMatch(each ->
+              each.stage().isOver()
+                  || each.task().standard() instanceof Standard.Standing
+                  || each.task().standard() instanceof Standard.Acknowledge);
     }
 
     /** Whether every command is answered, and nothing has changed for these seconds. */
     boolean isQuietFor(int seconds) {
       List<Long> changes =
-          witness.timesOf(
-              fact ->
-                  fact instanceof Fact.CommandCompleted
-                      || fact instanceof Fact.ServiceAvailable
-                      || fact instanceof Fact.ConfigurationChanged);
+          witness.timesOf(fact ->
+              fact instanceof Fact.CommandCompleted
+                  || fact instanceof Fact.ServiceAvailable
+                  || fact instanceof Fact.ConfigurationChanged);
       return witness.now() - changes.getLast() > seconds * Oracle.SECOND
           && witness.all(Fact.CommandRequested.class).size()
               == witness.all(Fact.CommandCompleted.class).size();
@@ -138,11 +136,10 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
       OracleInspection inspection =
           new OracleInspection(cluster, witness, suspicions, drill.text());
       cluster.subscribe(writer);
-      cluster.subscribe(
-          record -> {
-            witness.onFact(record);
-            suspicions.onFact(record);
-          });
+      cluster.subscribe(record -> {
+        witness.onFact(record);
+        suspicions.onFact(record);
+      });
       Stage stage =
           new Stage(cluster, session, witness, suspicions, inspection, new SplittableRandom(seed));
       Supplier<List<String>> trainee = hire.apply(stage);

@@ -169,12 +169,10 @@ final class RandomTrainee {
           stage.session().reducer().traineeState().alarms().active().stream()
               .map(line -> line.key().id())
               .findFirst()
-              .ifPresent(
-                  alarm ->
-                      blunders.tinker(
-                          new LogbookCommand.ActOnAlarm(alarm, LogbookCommand.AlarmAct.SHELVE, 15),
-                          new LogbookCommand.ActOnAlarm(
-                              alarm, LogbookCommand.AlarmAct.UNSHELVE, 0)));
+              .ifPresent(alarm ->
+                  blunders.tinker(
+                      new LogbookCommand.ActOnAlarm(alarm, LogbookCommand.AlarmAct.SHELVE, 15),
+                      new LogbookCommand.ActOnAlarm(alarm, LogbookCommand.AlarmAct.UNSHELVE, 0)));
     }
   }
 
@@ -194,9 +192,8 @@ final class RandomTrainee {
 
   private boolean overwrite(NodeId node) {
     Optional<String> wrong = stage.witness().wrongKey(node);
-    wrong.ifPresent(
-        key ->
-            blunders.give(new OperatorCommand.ClientWrite(key, stage.witness().rightValue(key))));
+    wrong.ifPresent(key ->
+        blunders.give(new OperatorCommand.ClientWrite(key, stage.witness().rightValue(key))));
     return wrong.isPresent();
   }
 
@@ -250,14 +247,13 @@ final class RandomTrainee {
         return cluster.submit(command, actor);
       }
       CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-      wanted.add(
-          () -> {
-            if (substitutes(command) || blunders.spoils(command)) {
-              outcome.complete(Outcome.Ok.PLAIN);
-            } else {
-              cluster.submit(command, actor).outcome().thenAccept(outcome::complete);
-            }
-          });
+      wanted.add(() -> {
+        if (substitutes(command) || blunders.spoils(command)) {
+          outcome.complete(Outcome.Ok.PLAIN);
+        } else {
+          cluster.submit(command, actor).outcome().thenAccept(outcome::complete);
+        }
+      });
       return new Submission(new CommandId("wanted"), outcome);
     }
 

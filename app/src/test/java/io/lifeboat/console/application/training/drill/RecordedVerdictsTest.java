@@ -110,11 +110,10 @@ class RecordedVerdictsTest {
     for (ServiceHistory.Stall stall : debrief.clients().stalls()) {
       assertThat(debrief.clients().bars())
           .as("a late answer in %s", stall)
-          .anyMatch(
-              bar ->
-                  bar.late() > 0
-                      && bar.toMicros() > stall.fromMicros()
-                      && bar.fromMicros() < stall.toMicros());
+          .anyMatch(bar ->
+              bar.late() > 0
+                  && bar.toMicros() > stall.fromMicros()
+                  && bar.fromMicros() < stall.toMicros());
     }
     assertThat(ENGLISH.format(debrief.account().get(1)))
         .startsWith("Of these, 1,176 were served late");

@@ -117,11 +117,10 @@ final class TerminalPlay {
   private static void awaitUnlessOver(DrillSession session, BooleanSupplier condition) {
     await()
         .atMost(LIMIT)
-        .until(
-            () ->
-                condition.getAsBoolean()
-                    || session.status().phase() == DrillStatus.Phase.OVER
-                    || session.status().phase() == DrillStatus.Phase.FAILED);
+        .until(() ->
+            condition.getAsBoolean()
+                || session.status().phase() == DrillStatus.Phase.OVER
+                || session.status().phase() == DrillStatus.Phase.FAILED);
     assertThat(session.status().obstacle()).isNull();
   }
 

@@ -36,10 +36,9 @@ class CheckpointSaverTest {
         new EmbeddedCluster(ClusterConfig.defaults(7).withSize(3).withDataDirectory(data))) {
       cluster.start().toCompletableFuture().get();
       await()
-          .until(
-              () ->
-                  cluster.report().nodes().stream().anyMatch(node -> node.role() == Role.LEADER)
-                      && CheckpointSaver.refusalReason(cluster.report(), 0) == null);
+          .until(() ->
+              cluster.report().nodes().stream().anyMatch(node -> node.role() == Role.LEADER)
+                  && CheckpointSaver.refusalReason(cluster.report(), 0) == null);
 
       ClusterReport before = cluster.report();
       CheckpointSaver.SaveResult taken =
@@ -48,10 +47,9 @@ class CheckpointSaverTest {
       assertThat(taken.notRestarted()).isNull();
       assertThat(CheckpointSaver.hasRecovered(before, cluster.report())).isTrue();
       await()
-          .until(
-              () ->
-                  cluster.report().nodes().stream()
-                      .allMatch(node -> node.status() == NodeStatus.RUNNING));
+          .until(() ->
+              cluster.report().nodes().stream()
+                  .allMatch(node -> node.status() == NodeStatus.RUNNING));
       checkpoints.restore(taken.checkpoint(), Files.createDirectory(folder.resolve("restored")));
       assertThat(folder.resolve("restored/n1/n1-1.log")).isNotEmptyFile();
       checkpoints.delete(taken.checkpoint());
@@ -95,10 +93,9 @@ class CheckpointSaverTest {
                 .withDataDirectory(data))) {
       cluster.start().toCompletableFuture().get();
       await()
-          .until(
-              () ->
-                  cluster.report().nodes().stream()
-                      .allMatch(node -> node.leader() != null && node.commitIndex() > 0));
+          .until(() ->
+              cluster.report().nodes().stream()
+                  .allMatch(node -> node.leader() != null && node.commitIndex() > 0));
       ClusterReport before = cluster.report();
 
       new CheckpointSaver(

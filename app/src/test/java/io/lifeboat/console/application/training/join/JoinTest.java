@@ -54,14 +54,13 @@ class JoinTest {
         LineQueue out = new LineQueue("test", Channels.newOutputStream(channel));
         Thread.ofPlatform()
             .daemon()
-            .start(
-                () ->
-                    LineChannel.read(
-                        Channels.newInputStream(channel),
-                        line -> {
-                          wire.add(line);
-                          received.add(JoinJson.read(line, JoinMessage.Down.class));
-                        }));
+            .start(() ->
+                LineChannel.read(
+                    Channels.newInputStream(channel),
+                    line -> {
+                      wire.add(line);
+                      received.add(JoinJson.read(line, JoinMessage.Down.class));
+                    }));
         out.send(JoinJson.write(new JoinMessage.Introduce(UUID.randomUUID(), "Ada")));
         await(JoinMessage.Seen.class, seen -> seen.fact().fact() instanceof Fact.ClusterStarting);
         await(

@@ -123,10 +123,8 @@ class JoinedExerciseTest {
 
     Files.writeString(data.resolve("failure"), "255");
     LocalRelay.dropLatest(ExerciseSocket.pathIn(data));
-    until(
-        () ->
-            first.exerciseStatus().phase() == Phase.DISCONNECTED
-                && exercise.team().names().isEmpty());
+    until(() ->
+        first.exerciseStatus().phase() == Phase.DISCONNECTED && exercise.team().names().isEmpty());
     assertThat(outcome(first, new OperatorCommand.ClientRead("k")))
         .isInstanceOf(Outcome.Fail.class);
     assertThat(first.rejoinable().toCompletableFuture()).isNotDone();
@@ -173,11 +171,8 @@ class JoinedExerciseTest {
 
     JoinedExercise second = closeLater(new JoinedExercise(target));
     second.start().toCompletableFuture().join();
-    until(
-        () ->
-            second
-                .exerciseStatus()
-                .equals(new ExerciseStatus(Phase.RUNNING, List.of("Ada"), "Ada")));
+    until(() ->
+        second.exerciseStatus().equals(new ExerciseStatus(Phase.RUNNING, List.of("Ada"), "Ada")));
   }
 
   private JoinedExercise.Target target() {
@@ -199,13 +194,12 @@ class JoinedExerciseTest {
   private List<String> authors(Class<? extends Command> kind) {
     return facts.stream()
         .map(FactRecord::fact)
-        .flatMap(
-            fact ->
-                fact instanceof Fact.CommandRequested request
-                        && request.actor() == Actor.OPERATOR
-                        && kind.isInstance(request.command())
-                    ? Stream.of(request.name())
-                    : Stream.empty())
+        .flatMap(fact ->
+            fact instanceof Fact.CommandRequested request
+                    && request.actor() == Actor.OPERATOR
+                    && kind.isInstance(request.command())
+                ? Stream.of(request.name())
+                : Stream.empty())
         .toList();
   }
 

@@ -64,12 +64,11 @@ class OnCallInTerminalTest {
         .hasSize(12);
     assertThat(
             drawn.stream()
-                .map(
-                    each ->
-                        List.of(
-                            each.titleWhilePlayed(),
-                            each.limits(),
-                            each.initialCluster().electionTimeoutMs()))
+                .map(each ->
+                    List.of(
+                        each.titleWhilePlayed(),
+                        each.limits(),
+                        each.initialCluster().electionTimeoutMs()))
                 .distinct())
         .hasSize(1);
   }
@@ -139,10 +138,9 @@ class OnCallInTerminalTest {
         .forEach(title -> assertThat(runbook).contains(title.substring(0, title.indexOf(':'))));
     CASES
         .sources()
-        .forEach(
-            each ->
-                assertThat(runbook)
-                    .contains("`" + each.selectMalfunctions(0).getFirst().kind().word()));
+        .forEach(each ->
+            assertThat(runbook)
+                .contains("`" + each.selectMalfunctions(0).getFirst().kind().word()));
   }
 
   @Test

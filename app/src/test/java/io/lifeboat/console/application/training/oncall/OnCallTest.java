@@ -132,12 +132,11 @@ class OnCallTest {
     assertThat(drawn).allMatch(each -> each.steps().getLast().atMs() == each.atMs() + 4_000);
     assertThat(
             LongStream.range(0, 20)
-                .mapToObj(
-                    seed ->
-                        JsonMappers.ONE_LINE
-                            .readTree(CaseWriter.write(source, seed).text())
-                            .at("/malfunctions/0/steps/0/target")
-                            .asString()))
+                .mapToObj(seed ->
+                    JsonMappers.ONE_LINE
+                        .readTree(CaseWriter.write(source, seed).text())
+                        .at("/malfunctions/0/steps/0/target")
+                        .asString()))
         .containsOnly("n1", "n2", "n3");
   }
 

@@ -96,18 +96,17 @@ class DegradationDrillsPlayedTest {
       cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
       Awaitility.await()
           .atMost(Duration.ofMillis(drill.limits().timeMs()))
-          .until(
-              () -> {
-                DrillProgress progress = session.reducer().progress();
-                if (progress != null) {
-                  runner.act(progress);
-                  responder.act(progress, session.reducer().traineeState(), runner.isBusy());
-                  if (PlayTime.nowMs(progress) > finishMs && !name.endsWith(SOLUTION)) {
-                    session.giveUp();
-                  }
-                }
-                return session.status().phase().hasEnded();
-              });
+          .until(() -> {
+            DrillProgress progress = session.reducer().progress();
+            if (progress != null) {
+              runner.act(progress);
+              responder.act(progress, session.reducer().traineeState(), runner.isBusy());
+              if (PlayTime.nowMs(progress) > finishMs && !name.endsWith(SOLUTION)) {
+                session.giveUp();
+              }
+            }
+            return session.status().phase().hasEnded();
+          });
       DrillReducer reducer = session.reducer();
       Debrief debrief = Debrief.of(reducer, reducer.progress());
       log.warn("Played {}, seed {}: {}", name, SEED, describe(debrief));
@@ -132,14 +131,13 @@ class DegradationDrillsPlayedTest {
     JsonNode solution = file.get("cure");
     ArrayNode cure = file.putArray("cure");
     String firstTask = solution.get(0).get("task").asString();
-    switches.forEach(
-        name ->
-            cure.addObject()
-                .put("task", firstTask)
-                .put("do", "force-switch")
-                .put("name", name)
-                .put("position", "forced-on")
-                .put("local", solution.get(0).has("local")));
+    switches.forEach(name ->
+        cure.addObject()
+            .put("task", firstTask)
+            .put("do", "force-switch")
+            .put("name", name)
+            .put("position", "forced-on")
+            .put("local", solution.get(0).has("local")));
     if (remedies.contains(SOLUTION)) {
       cure.add(solution.get(0));
     }

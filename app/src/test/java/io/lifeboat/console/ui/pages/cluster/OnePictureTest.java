@@ -82,9 +82,8 @@ class OnePictureTest {
 
     Optional<NodeId> electable() {
       return members.stream()
-          .filter(
-              node ->
-                  2 * members.stream().filter(other -> talk(node, other)).count() > members.size())
+          .filter(node ->
+              2 * members.stream().filter(other -> talk(node, other)).count() > members.size())
           .findFirst();
     }
 
@@ -118,11 +117,10 @@ class OnePictureTest {
         }
         case 2 -> changeMembers(NodeId.of(random.nextInt(1, 7)), step);
         case 3 ->
-            members.forEach(
-                other -> {
-                  toggle(node, other);
-                  toggle(other, node);
-                });
+            members.forEach(other -> {
+              toggle(node, other);
+              toggle(other, node);
+            });
         default -> toggle(node, anyMember());
       }
       electable().ifPresent(leader -> facts.ready(leader.number(), step + 1L));

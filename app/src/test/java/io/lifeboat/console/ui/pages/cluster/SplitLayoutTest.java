@@ -191,9 +191,8 @@ class SplitLayoutTest {
     List<NodeId> order = ring.clockwise();
     long changes =
         IntStream.range(0, order.size())
-            .filter(
-                i ->
-                    sideOf(order.get(i), split) != sideOf(order.get((i + 1) % order.size()), split))
+            .filter(i ->
+                sideOf(order.get(i), split) != sideOf(order.get((i + 1) % order.size()), split))
             .count();
     if (changes != split.chars().distinct().count() || changes != layout.sectors().size()) {
       faults.add("a side is in pieces");

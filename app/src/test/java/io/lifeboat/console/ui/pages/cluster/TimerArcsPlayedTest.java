@@ -173,16 +173,15 @@ class TimerArcsPlayedTest {
 
   private static List<FactRecord> planted(List<FactRecord> facts, UnaryOperator<Long> wrong) {
     return facts.stream()
-        .map(
-            each ->
-                each.fact() instanceof Fact.ElectionTimer f && f.leftMs() > 0
-                    ? new FactRecord(
-                        each.sequence(),
-                        each.atMicros(),
-                        each.observer(),
-                        each.cause(),
-                        new Fact.ElectionTimer(f.node(), f.timeoutMs(), wrong.apply(f.leftMs())))
-                    : each)
+        .map(each ->
+            each.fact() instanceof Fact.ElectionTimer f && f.leftMs() > 0
+                ? new FactRecord(
+                    each.sequence(),
+                    each.atMicros(),
+                    each.observer(),
+                    each.cause(),
+                    new Fact.ElectionTimer(f.node(), f.timeoutMs(), wrong.apply(f.leftMs())))
+                : each)
         .toList();
   }
 

@@ -169,9 +169,8 @@ class DescribedCommandsTest {
 
   private static void assertComplete(List<Text> texts) {
     for (Language language : Language.values()) {
-      texts.forEach(
-          text ->
-              assertThat(Messages.strict(language).format(text)).isNotBlank().doesNotContain("{"));
+      texts.forEach(text ->
+          assertThat(Messages.strict(language).format(text)).isNotBlank().doesNotContain("{"));
     }
   }
 

@@ -58,12 +58,10 @@ public abstract class HealingFixture {
 
   /** {@code -Dfaults='ETCD form.*'} selects cases. */
   protected static Stream<Arguments> onEachEngine(Stream<OfferedFault> faults) {
-    return faults.flatMap(
-        fault ->
-            Stream.of(EngineKind.values())
-                .filter(
-                    engine -> (engine + " " + fault).matches(System.getProperty("faults", ".*")))
-                .map(engine -> Arguments.of(engine, fault)));
+    return faults.flatMap(fault ->
+        Stream.of(EngineKind.values())
+            .filter(engine -> (engine + " " + fault).matches(System.getProperty("faults", ".*")))
+            .map(engine -> Arguments.of(engine, fault)));
   }
 
   @AfterEach
@@ -163,11 +161,10 @@ public abstract class HealingFixture {
     return cluster.config().nodes().stream()
         .map(node -> etcdDirectory.resolve(node + ".log"))
         .filter(Files::exists)
-        .flatMap(
-            log ->
-                linesOf(log).stream()
-                    .filter(line -> line.contains("peer became"))
-                    .map(line -> log.getFileName() + " " + line))
+        .flatMap(log ->
+            linesOf(log).stream()
+                .filter(line -> line.contains("peer became"))
+                .map(line -> log.getFileName() + " " + line))
         .collect(Collectors.joining("\n"));
   }
 
@@ -192,13 +189,12 @@ public abstract class HealingFixture {
     long written = WriteCount.of(store.latest()).orElseThrow().written();
     await()
         .atMost(LIMIT)
-        .untilAsserted(
-            () -> {
-              ConsoleState state = store.latest();
-              String report = english(healing.headline(state, 0).sentence());
-              assertThat(Healed.problems(state, report)).as(report).isEmpty();
-              assertThat(WriteCount.of(state).orElseThrow().written()).isGreaterThan(written);
-            });
+        .untilAsserted(() -> {
+          ConsoleState state = store.latest();
+          String report = english(healing.headline(state, 0).sentence());
+          assertThat(Healed.problems(state, report)).as(report).isEmpty();
+          assertThat(WriteCount.of(state).orElseThrow().written()).isGreaterThan(written);
+        });
   }
 
   protected ConsoleState awaitState(String what, Predicate<ConsoleState> condition) {

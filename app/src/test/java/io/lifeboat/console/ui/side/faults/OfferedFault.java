@@ -28,10 +28,9 @@ public record OfferedFault(
 
   public static Stream<OfferedFault> onStrip() {
     return Stream.of(QuickFault.values())
-        .map(
-            fault ->
-                new OfferedFault(
-                    "strip " + fault, state -> List.of(fault.command(state, 0).orElseThrow())));
+        .map(fault ->
+            new OfferedFault(
+                "strip " + fault, state -> List.of(fault.command(state, 0).orElseThrow())));
   }
 
   /** The faults of the form, its presets, and the hazards of the palette. */
@@ -40,11 +39,10 @@ public record OfferedFault(
             FaultType.ALL.stream()
                 .map(type -> new OfferedFault("form " + type, state -> fillIn(type, state))),
             Stream.of(Preset.values())
-                .map(
-                    preset ->
-                        new OfferedFault(
-                            "preset " + preset,
-                            state -> FaultPlan.of(preset.form(state), state, 0).commands())),
+                .map(preset ->
+                    new OfferedFault(
+                        "preset " + preset,
+                        state -> FaultPlan.of(preset.form(state), state, 0).commands())),
             Stream.of(Hazard.values()).map(OfferedFault::of))
         .flatMap(faults -> faults);
   }

@@ -220,9 +220,8 @@ public record Debrief(
   private static Requests requestsOnTheClock(
       ServiceAccount account, DrillProgress progress, long to) {
     return account.slotsBetween(progress.time().begunMicros(), to).stream()
-        .filter(
-            slot ->
-                progress.time().holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
+        .filter(slot ->
+            progress.time().holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
         .map(ServiceAccount.Slot::requests)
         .reduce(Requests.NONE, Requests::plus);
   }
@@ -235,19 +234,17 @@ public record Debrief(
             .map(each -> new ServiceMark(each.atMicros(), ServiceMark.Kind.COMMAND, each.words()));
     Stream<ServiceMark> requests =
         progress.response().actions().stream()
-            .filter(
-                each ->
-                    each.rating() == TraineeAction.Rating.LOOKED
-                        || each.command() instanceof OperatorCommand.ClientWrite)
+            .filter(each ->
+                each.rating() == TraineeAction.Rating.LOOKED
+                    || each.command() instanceof OperatorCommand.ClientWrite)
             .filter(each -> each.rating() != TraineeAction.Rating.REFUSED)
-            .map(
-                each ->
-                    new ServiceMark(
-                        each.atMicros(),
-                        each.command() instanceof OperatorCommand.ClientWrite
-                            ? ServiceMark.Kind.COMMAND
-                            : ServiceMark.Kind.LOOK,
-                        ScoreCalculator.name(each)));
+            .map(each ->
+                new ServiceMark(
+                    each.atMicros(),
+                    each.command() instanceof OperatorCommand.ClientWrite
+                        ? ServiceMark.Kind.COMMAND
+                        : ServiceMark.Kind.LOOK,
+                    ScoreCalculator.name(each)));
     return seen.withMarks(
         Stream.of(seen.marks().stream(), changes, requests)
             .flatMap(marks -> marks)
@@ -390,12 +387,11 @@ public record Debrief(
   /** One click can flip two switches, whose effects the gateway reports as one change. */
   private static Set<CommandId> flippedTogether(TraineeAction action, DrillProgress progress) {
     return progress.response().actions().stream()
-        .filter(
-            other ->
-                other.equals(action)
-                    || (other.command() instanceof SwitchCommand.ForceSwitch
-                        && action.command() instanceof SwitchCommand.ForceSwitch
-                        && Math.abs(other.atMicros() - action.atMicros()) < ONE_CLICK_MICROS))
+        .filter(other ->
+            other.equals(action)
+                || (other.command() instanceof SwitchCommand.ForceSwitch
+                    && action.command() instanceof SwitchCommand.ForceSwitch
+                    && Math.abs(other.atMicros() - action.atMicros()) < ONE_CLICK_MICROS))
         .map(TraineeAction::id)
         .collect(Collectors.toSet());
   }

@@ -44,9 +44,8 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
         debrief.tasks().stream()
             .filter(task -> task.stage() == TaskState.Stage.MET)
             .sorted(Comparator.comparingInt(task -> -task.points()))
-            .map(
-                task ->
-                    new Lesson(Kind.DONE, Text.of(DrillMsg.LESSON_DONE), words(task.task().met())));
+            .map(task ->
+                new Lesson(Kind.DONE, Text.of(DrillMsg.LESSON_DONE), words(task.task().met())));
     Lesson rule =
         new Lesson(
             Kind.RULE,
@@ -80,23 +79,21 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
       return Optional.of(new Lesson(Kind.MISSED, heading, language -> advice(line, debrief)));
     }
     return debrief.tasks().stream()
-        .filter(
-            task ->
-                task.task().id().equals(line.subject()) && task.stage() != TaskState.Stage.WAITING)
+        .filter(task ->
+            task.task().id().equals(line.subject()) && task.stage() != TaskState.Stage.WAITING)
         .filter(task -> !task.isUndecidedStanding())
         .findFirst()
-        .map(
-            task ->
-                new Lesson(
-                    Kind.MISSED,
-                    heading,
-                    language ->
-                        task.stage() == TaskState.Stage.LATE
-                            ? Text.of(
-                                DrillMsg.LESSON_LATE,
-                                task.task().cue().words().in(language),
-                                line.why())
-                            : Text.of(DrillMsg.TASK_LINE, task.task().notMet().in(language))));
+        .map(task ->
+            new Lesson(
+                Kind.MISSED,
+                heading,
+                language ->
+                    task.stage() == TaskState.Stage.LATE
+                        ? Text.of(
+                            DrillMsg.LESSON_LATE,
+                            task.task().cue().words().in(language),
+                            line.why())
+                        : Text.of(DrillMsg.TASK_LINE, task.task().notMet().in(language))));
   }
 
   /** The reason for a penalty, and how to avoid it. */

@@ -106,9 +106,8 @@ record MalfunctionEnd(
   private Stream<FaultSpan> faults() {
     long next =
         progress.malfunctions().stream()
-            .filter(
-                other ->
-                    other.atMicros() > broken.atMicros() && other.nodes().equals(broken.nodes()))
+            .filter(other ->
+                other.atMicros() > broken.atMicros() && other.nodes().equals(broken.nodes()))
             .mapToLong(StartedMalfunction::atMicros)
             .min()
             .orElse(to);

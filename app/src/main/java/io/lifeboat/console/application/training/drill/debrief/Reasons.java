@@ -43,10 +43,8 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
     boolean isPlanned = progress.drill().isPlannedChange();
     List<Text> evidence =
         IntStream.range(0, progress.malfunctions().size())
-            .filter(
-                each ->
-                    !isPlanned
-                        || ChangeCheck.isWeakness(progress.malfunctions().get(each), progress))
+            .filter(each ->
+                !isPlanned || ChangeCheck.isWeakness(progress.malfunctions().get(each), progress))
             .mapToObj(each -> describeEvidence(each, progress))
             .toList();
     return new Reasons(
@@ -65,17 +63,15 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
     List<ObservedStore.Change> observed = progress.data().store().changes();
     Optional<Text> lastStep =
         progress.response().actions().reversed().stream()
-            .filter(
-                each ->
-                    each.isChange()
-                        && (observed.isEmpty() || each.atMicros() >= observed.getLast().atMicros()))
+            .filter(each ->
+                each.isChange()
+                    && (observed.isEmpty() || each.atMicros() >= observed.getLast().atMicros()))
             .findFirst()
-            .map(
-                each ->
-                    Text.of(
-                        DrillMsg.DECIDED_BY_REPAIR,
-                        each.quoted(),
-                        progress.time().clock(each.atMicros())));
+            .map(each ->
+                Text.of(
+                    DrillMsg.DECIDED_BY_REPAIR,
+                    each.quoted(),
+                    progress.time().clock(each.atMicros())));
     if (lastStep.isPresent()) {
       return lastStep.get();
     }
@@ -95,12 +91,9 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
     if (score.disqualification() == null) {
       return score.lines().stream()
           .max(Comparator.comparingInt(line -> line.of() - line.points()))
-          .map(
-              line ->
-                  Text.of(
-                      DrillMsg.DECIDED_BY_POINTS,
-                      describe(line, progress),
-                      line.of() - line.points()))
+          .map(line ->
+              Text.of(
+                  DrillMsg.DECIDED_BY_POINTS, describe(line, progress), line.of() - line.points()))
           .orElse(null);
     }
     List<CommandId> culprits =
@@ -108,23 +101,18 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
     return progress.response().actions().stream()
         .filter(each -> culprits.contains(each.id()))
         .findFirst()
-        .map(
-            each ->
-                Text.of(
-                    DrillMsg.DECIDED_BY_ACTION,
-                    each.quoted(),
-                    progress.time().clock(each.atMicros())))
-        .or(
-            () ->
-                progress
-                    .data()
-                    .maskingWrite()
-                    .map(
-                        write ->
-                            Text.of(
-                                DrillMsg.DECIDED_BY_WRITE,
-                                write.words(),
-                                progress.time().clock(write.atMicros()))))
+        .map(each ->
+            Text.of(
+                DrillMsg.DECIDED_BY_ACTION, each.quoted(), progress.time().clock(each.atMicros())))
+        .or(() ->
+            progress
+                .data()
+                .maskingWrite()
+                .map(write ->
+                    Text.of(
+                        DrillMsg.DECIDED_BY_WRITE,
+                        write.words(),
+                        progress.time().clock(write.atMicros()))))
         .orElse(null);
   }
 

@@ -70,13 +70,12 @@ public record RecordedScore(
     try (HistoryTape tape = HistoryTape.open(file)) {
       Accumulator reading = new Accumulator(tape, observer);
       try {
-        tape.readThrough(
-            (bytes, from, to, line) -> {
-              reading.accept(tape.parse(bytes, from, to, line), line);
-              if (reading.hasEnded()) {
-                throw new ReadingStopped();
-              }
-            });
+        tape.readThrough((bytes, from, to, line) -> {
+          reading.accept(tape.parse(bytes, from, to, line), line);
+          if (reading.hasEnded()) {
+            throw new ReadingStopped();
+          }
+        });
       } catch (ReadingStopped e) {
         log.debug("The drill in {} has ended", file.getFileName());
       } catch (HistoryDamagedException e) {

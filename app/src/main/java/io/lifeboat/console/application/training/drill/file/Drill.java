@@ -304,11 +304,10 @@ public record Drill(
   /** The keys that are written before the start. */
   public List<String> preparedKeys() {
     return preparation.stream()
-        .flatMap(
-            step ->
-                step.action() instanceof StepAction.Fixed(OperatorCommand.ClientWrite write)
-                    ? Stream.of(write.key())
-                    : Stream.empty())
+        .flatMap(step ->
+            step.action() instanceof StepAction.Fixed(OperatorCommand.ClientWrite write)
+                ? Stream.of(write.key())
+                : Stream.empty())
         .distinct()
         .toList();
   }

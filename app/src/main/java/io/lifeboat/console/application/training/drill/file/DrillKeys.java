@@ -29,10 +29,9 @@ public final class DrillKeys {
             .flatMap(pool -> pool.of().stream())
             .filter(each -> each.kind() == MalfunctionKind.BAD_WRITE)
             .flatMap(each -> each.steps().stream())
-            .anyMatch(
-                step ->
-                    step.action() instanceof StepAction.Fixed(OperatorCommand.ClientWrite write)
-                        && write.key().equals(key));
+            .anyMatch(step ->
+                step.action() instanceof StepAction.Fixed(OperatorCommand.ClientWrite write)
+                    && write.key().equals(key));
   }
 
   private static boolean asksFor(String key, Standard standard) {

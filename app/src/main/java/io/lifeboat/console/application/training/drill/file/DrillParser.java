@@ -253,10 +253,9 @@ public final class DrillParser {
   private static List<ExpectedAction> readActions(ObjectReader file) {
     return file.list(ACTIONS).stream()
         .map(each -> ObjectReader.of(each, ACTION, file.mistakes()))
-        .map(
-            action ->
-                new ExpectedAction(
-                    action.word(COMMAND), action.has(ON) && action.word(ON).equals("anywhere")))
+        .map(action ->
+            new ExpectedAction(
+                action.word(COMMAND), action.has(ON) && action.word(ON).equals("anywhere")))
         .toList();
   }
 

@@ -22,11 +22,10 @@ public record Malfunction(MalfunctionKind kind, List<Step> steps, long repairedA
   /** Whether the command can be what the trainee must find. */
   public boolean isCausedBy(Command command) {
     return MalfunctionKind.of(command, null)
-        .map(
-            caused ->
-                caused.family() == kind.family()
-                    || kind == MalfunctionKind.SLOW_CLIENT
-                    || kind == MalfunctionKind.NOTHING_LASTING)
+        .map(caused ->
+            caused.family() == kind.family()
+                || kind == MalfunctionKind.SLOW_CLIENT
+                || kind == MalfunctionKind.NOTHING_LASTING)
         .orElse(
             switch (kind) {
               case WRONG_RULE -> command instanceof SwitchCommand.ActivatePolicy;

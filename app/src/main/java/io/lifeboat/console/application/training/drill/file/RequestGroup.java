@@ -41,11 +41,10 @@ public enum RequestGroup {
 
   public boolean isRefusedBy(DegradeSwitch name) {
     return RequestClass.values().stream()
-        .filter(
-            each ->
-                OF_SHOP.contains(this)
-                    ? each.equals(ShopRequest.valueOf(name()).requestClass())
-                    : each.priority() == RequestPriority.valueOf(name()))
+        .filter(each ->
+            OF_SHOP.contains(this)
+                ? each.equals(ShopRequest.valueOf(name()).requestClass())
+                : each.priority() == RequestPriority.valueOf(name()))
         .anyMatch(each -> DegradeSwitches.causes(name, each, Treatment.SHED));
   }
 

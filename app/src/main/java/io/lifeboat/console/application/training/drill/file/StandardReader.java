@@ -209,9 +209,8 @@ record StandardReader(List<MalfunctionPool> malfunctions, Limits limits) {
     MalfunctionKind kind = fields.word(MALFUNCTION);
     boolean always =
         malfunctions.stream()
-            .anyMatch(
-                draw ->
-                    draw.isCertain() && draw.of().stream().anyMatch(each -> each.kind() == kind));
+            .anyMatch(draw ->
+                draw.isCertain() && draw.of().stream().anyMatch(each -> each.kind() == kind));
     if (!always && !malfunctions.isEmpty()) {
       fields.report(
           fields.place(MALFUNCTION),

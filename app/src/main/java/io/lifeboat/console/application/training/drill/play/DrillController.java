@@ -182,40 +182,36 @@ public final class DrillController {
   /** Reads the list again. */
   public void reload() {
     String user = confirmedName;
-    background.execute(
-        () -> {
-          history.claim(user);
-          DrillHistory.LoadResult read = history.load();
-          Map<EngineKind, Optional<Text>> engines = new EnumMap<>(EngineKind.class);
-          List<ListEntry> found = new ArrayList<>();
-          BuiltInDrills.ALL.forEach(
-              each -> found.add(createEntry(BuiltInDrills.load(each), false, engines)));
-          files.all().forEach(each -> found.add(createEntry(each, true, engines)));
-          uiThread.execute(
-              () -> {
-                everyone = read;
-                offers = found;
-                followName();
-                onChange.run();
-              });
-        });
+    background.execute(() -> {
+      history.claim(user);
+      DrillHistory.LoadResult read = history.load();
+      Map<EngineKind, Optional<Text>> engines = new EnumMap<>(EngineKind.class);
+      List<ListEntry> found = new ArrayList<>();
+      BuiltInDrills.ALL.forEach(
+          each -> found.add(createEntry(BuiltInDrills.load(each), false, engines)));
+      files.all().forEach(each -> found.add(createEntry(each, true, engines)));
+      uiThread.execute(() -> {
+        everyone = read;
+        offers = found;
+        followName();
+        onChange.run();
+      });
+    });
   }
 
   /** Reads only the history again, to which other processes add too. */
   public void reloadResults() {
-    background.execute(
-        () -> {
-          DrillHistory.LoadResult read = history.load();
-          uiThread.execute(
-              () -> {
-                // A reading that overlapped the end of a drill must not take its result away.
-                if (read.done().size() > everyone.done().size()) {
-                  everyone = read;
-                  followName();
-                  onChange.run();
-                }
-              });
-        });
+    background.execute(() -> {
+      DrillHistory.LoadResult read = history.load();
+      uiThread.execute(() -> {
+        // A reading that overlapped the end of a drill must not take its result away.
+        if (read.done().size() > everyone.done().size()) {
+          everyone = read;
+          followName();
+          onChange.run();
+        }
+      });
+    });
   }
 
   /** Takes the progress from the results of the current name. */
@@ -223,10 +219,8 @@ public final class DrillController {
     done = everyone.of(name);
     offers =
         offers.stream()
-            .map(
-                each ->
-                    new ListEntry(
-                        each.drill(), each.own(), each.obstacle(), resultsOf(each.drill())))
+            .map(each ->
+                new ListEntry(each.drill(), each.own(), each.obstacle(), resultsOf(each.drill())))
             .toList();
   }
 
@@ -530,11 +524,10 @@ public final class DrillController {
     }
     DebriefArchive recorded = archive;
     List<DrillHistory.Attempt> all = everyone.done();
-    background.execute(
-        () -> {
-          DebriefArchive.Result result = recorded.find(attempt, all);
-          uiThread.execute(() -> answer.accept(result));
-        });
+    background.execute(() -> {
+      DebriefArchive.Result result = recorded.find(attempt, all);
+      uiThread.execute(() -> answer.accept(result));
+    });
   }
 
   /** Called on the drill's thread after every change. Handles the end of the drill only once. */
@@ -572,17 +565,16 @@ public final class DrillController {
     DrillHistory.Attempt one =
         DrillHistory.Attempt.of(looked.score(), tookHint, clock.instant(), player);
     debriefed = one;
-    background.execute(
-        () -> {
-          try {
-            history.claim(user);
-            history.add(one);
-          } catch (IOException e) {
-            log.warn("LB-008: the score could not be kept", e);
-            uiThread.execute(() -> showStatus(Text.of(DrillMsg.NOTE_NOT_KEPT)));
-          }
-          uiThread.execute(this::reload);
-        });
+    background.execute(() -> {
+      try {
+        history.claim(user);
+        history.add(one);
+      } catch (IOException e) {
+        log.warn("LB-008: the score could not be kept", e);
+        uiThread.execute(() -> showStatus(Text.of(DrillMsg.NOTE_NOT_KEPT)));
+      }
+      uiThread.execute(this::reload);
+    });
   }
 
   // Writing
@@ -595,30 +587,27 @@ public final class DrillController {
    */
   public void save(String text, @Nullable String replaced, Consumer<Drill> onStored) {
     note = null;
-    background.execute(
-        () -> {
-          try {
-            Drill drill = DrillFiles.parse(text);
-            Drill stored = files.save(drill, replaced);
-            Text result =
-                stored.text().equals(drill.text())
-                    ? Text.of(DrillMsg.NOTE_SAVED, DrillFiles.fileName(stored))
-                    : Text.of(DrillFormMsg.NAME_TAKEN, stored.title());
-            uiThread.execute(
-                () -> {
-                  note = result;
-                  onStored.accept(stored);
-                  onChange.run();
-                });
-          } catch (BadScenarioException e) {
-            uiThread.execute(
-                () -> showStatus(Text.of(DrillMsg.NOTE_MISTAKE, e.line(), e.column())));
-          } catch (IOException e) {
-            log.warn("LB-008: the drill could not be saved", e);
-            uiThread.execute(() -> showStatus(Text.of(DrillMsg.NOTE_NOT_SAVED)));
-          }
-          uiThread.execute(this::reload);
+    background.execute(() -> {
+      try {
+        Drill drill = DrillFiles.parse(text);
+        Drill stored = files.save(drill, replaced);
+        Text result =
+            stored.text().equals(drill.text())
+                ? Text.of(DrillMsg.NOTE_SAVED, DrillFiles.fileName(stored))
+                : Text.of(DrillFormMsg.NAME_TAKEN, stored.title());
+        uiThread.execute(() -> {
+          note = result;
+          onStored.accept(stored);
+          onChange.run();
         });
+      } catch (BadScenarioException e) {
+        uiThread.execute(() -> showStatus(Text.of(DrillMsg.NOTE_MISTAKE, e.line(), e.column())));
+      } catch (IOException e) {
+        log.warn("LB-008: the drill could not be saved", e);
+        uiThread.execute(() -> showStatus(Text.of(DrillMsg.NOTE_NOT_SAVED)));
+      }
+      uiThread.execute(this::reload);
+    });
   }
 
   private void showStatus(Text text) {

@@ -150,11 +150,10 @@ final class DrillDirector {
   /** Whether every malfunction has done all that it will do. */
   boolean hasInjectedAll() {
     return malfunctions.stream()
-        .allMatch(
-            each ->
-                each.repaired
-                    || (each.stepsDone == each.malfunction.steps().size()
-                        && each.unanswered.isEmpty()));
+        .allMatch(each ->
+            each.repaired
+                || (each.stepsDone == each.malfunction.steps().size()
+                    && each.unanswered.isEmpty()));
   }
 
   // Steps
@@ -388,10 +387,8 @@ final class DrillDirector {
     }
     boolean wasAnythingAsked =
         progress.tasks().stream()
-            .anyMatch(
-                task ->
-                    task.task().standard() instanceof Standard.Timed
-                        && task.stage() != Stage.WAITING);
+            .anyMatch(task ->
+                task.task().standard() instanceof Standard.Timed && task.stage() != Stage.WAITING);
     if (!wasAnythingAsked) {
       return DrillEnd.NO_FAULT;
     }

@@ -163,11 +163,10 @@ public final class DrillHistory {
       String key = TraineeName.key(personOf(trainee));
       List<Attempt> own =
           done.stream()
-              .filter(
-                  each -> {
-                    String person = personOf(each.name());
-                    return person.isEmpty() || TraineeName.key(person).equals(key);
-                  })
+              .filter(each -> {
+                String person = personOf(each.name());
+                return person.isEmpty() || TraineeName.key(person).equals(key);
+              })
               .toList();
       return new LoadResult(own, unreadable, owner);
     }

@@ -144,12 +144,11 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     this.heardNanos = openedNanos;
     this.thread = Thread.ofPlatform().daemon().name("drill").unstarted(this::run);
     this.subscription =
-        cluster.subscribe(
-            record -> {
-              if (!inbox.offer(record)) {
-                dropped.incrementAndGet();
-              }
-            });
+        cluster.subscribe(record -> {
+          if (!inbox.offer(record)) {
+            dropped.incrementAndGet();
+          }
+        });
   }
 
   /** Opens a drill. Do this before the cluster starts, or the first facts will be missed. */
@@ -317,17 +316,16 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         cluster.submit(command, isInstructors ? Actor.INSTRUCTOR : Actor.SCRIPT);
     submission
         .outcome()
-        .whenComplete(
-            (outcome, error) -> {
-              if (retries > 0
-                  && command instanceof OperatorCommand.ClientWrite
-                  && !(outcome instanceof Outcome.Ok)) {
-                RETRY_LATER.execute(() -> retry(command, retries - 1));
-              } else {
-                unanswered.decrementAndGet();
-              }
-              log.debug("{} {}: {}", submission.id(), command, outcome, error);
-            });
+        .whenComplete((outcome, error) -> {
+          if (retries > 0
+              && command instanceof OperatorCommand.ClientWrite
+              && !(outcome instanceof Outcome.Ok)) {
+            RETRY_LATER.execute(() -> retry(command, retries - 1));
+          } else {
+            unanswered.decrementAndGet();
+          }
+          log.debug("{} {}: {}", submission.id(), command, outcome, error);
+        });
     return submission.id();
   }
 

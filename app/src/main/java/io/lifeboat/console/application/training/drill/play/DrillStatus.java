@@ -77,10 +77,9 @@ public record DrillStatus(
   public boolean mayPostpone() {
     return phase == Phase.RUNNING
         && tasks.stream()
-            .anyMatch(
-                task ->
-                    task.task().standard() instanceof Standard.Changed
-                        && task.stage() == TaskState.Stage.OPEN);
+            .anyMatch(task ->
+                task.task().standard() instanceof Standard.Changed
+                    && task.stage() == TaskState.Stage.OPEN);
   }
 
   /** The remaining time; null before the start. */

@@ -90,12 +90,11 @@ final class ActionRater {
     return command instanceof SwitchCommand.ForceSwitch force
         && force.position() == SwitchPosition.FORCED_ON
         && drill.tasks().stream()
-            .anyMatch(
-                task ->
-                    task.standard() instanceof Standard.Answered asks
-                        && asks.duringFault()
-                        && asks.share().groups().stream()
-                            .anyMatch(group -> group.isRefusedBy(force.name())));
+            .anyMatch(task ->
+                task.standard() instanceof Standard.Answered asks
+                    && asks.duringFault()
+                    && asks.share().groups().stream()
+                        .anyMatch(group -> group.isRefusedBy(force.name())));
   }
 
   /** Whether the step was safe shows in its effects, which {@link ChangeCheck} judges. */
@@ -131,11 +130,10 @@ final class ActionRater {
         && !progress.drill().asksFor(command)
         && progress.protectsQuorum()
         && CommandNames.targets(command).stream()
-            .filter(
-                node ->
-                    working.contains(node)
-                        && !needsRepair(node, progress, state)
-                        && !isAtFault(node, progress))
+            .filter(node ->
+                working.contains(node)
+                    && !needsRepair(node, progress, state)
+                    && !isAtFault(node, progress))
             .map(node -> without(node, command, topology))
             .anyMatch(left -> !left.equals(topology) && left.margin(leader) <= 0);
   }
@@ -150,12 +148,11 @@ final class ActionRater {
 
   private static boolean isAtFault(NodeId node, DrillProgress progress) {
     return progress.malfunctions().stream()
-        .anyMatch(
-            each ->
-                each.kind().family() == MalfunctionKind.Family.DISK
-                    && each.kind().isNodeSpecific()
-                    && !each.kind().isDamage()
-                    && each.nodes().contains(node));
+        .anyMatch(each ->
+            each.kind().family() == MalfunctionKind.Family.DISK
+                && each.kind().isNodeSpecific()
+                && !each.kind().isDamage()
+                && each.nodes().contains(node));
   }
 
   /** Whether the command takes away something that works. */

@@ -106,14 +106,13 @@ record CausedOutage(
     }
     return progress.response().actions().reversed().stream()
         .filter(action -> action.isChange() && !progress.drill().asksFor(action.command()))
-        .filter(
-            action ->
-                costsQuorum(action, progress, transition)
-                    || (action.rating() == Rating.MITIGATION
-                        && turnsClientsAway(action, progress, transition))
-                    || (action.isUnnecessary()
-                        && (costsLeader(action, progress, transition)
-                            || turnsClientsAway(action, progress, transition))))
+        .filter(action ->
+            costsQuorum(action, progress, transition)
+                || (action.rating() == Rating.MITIGATION
+                    && turnsClientsAway(action, progress, transition))
+                || (action.isUnnecessary()
+                    && (costsLeader(action, progress, transition)
+                        || turnsClientsAway(action, progress, transition))))
         .findFirst()
         .map(
             action -> new CausedOutage(action, transition.at(), 0, toleratedMicros(action), false));
@@ -194,11 +193,10 @@ record CausedOutage(
     return stop.isUnnecessary()
         && topology.withRunning(node).hasQuorum()
         && progress.response().actions().stream()
-            .noneMatch(
-                later ->
-                    later.atMicros() > stop.atMicros()
-                        && later.isChange()
-                        && CommandNames.targets(later.command()).contains(node));
+            .noneMatch(later ->
+                later.atMicros() > stop.atMicros()
+                    && later.isChange()
+                    && CommandNames.targets(later.command()).contains(node));
   }
 
   private static boolean costsLeader(

@@ -142,12 +142,11 @@ public final class ChangeCheck {
     }
     return malfunction.nodes().stream()
         .filter(progress.left().state().members()::isMember)
-        .anyMatch(
-            node ->
-                malfunction.kind().isDamage()
-                    ? progress.data().copies().lacking().containsKey(node)
-                    : faultsOf(malfunction, progress)
-                        .anyMatch(fault -> fault.targets().contains(node)));
+        .anyMatch(node ->
+            malfunction.kind().isDamage()
+                ? progress.data().copies().lacking().containsKey(node)
+                : faultsOf(malfunction, progress)
+                    .anyMatch(fault -> fault.targets().contains(node)));
   }
 
   /** Two malfunctions may strike one node. A fault belongs to the last that began before it. */

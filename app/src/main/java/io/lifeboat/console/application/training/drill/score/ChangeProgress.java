@@ -95,9 +95,8 @@ public record ChangeProgress(
 
   static boolean isAsked(DrillProgress progress) {
     return progress.tasks().stream()
-        .anyMatch(
-            task ->
-                task.task().standard() instanceof Standard.Changed && task.givenMicros() != null);
+        .anyMatch(task ->
+            task.task().standard() instanceof Standard.Changed && task.givenMicros() != null);
   }
 
   private @Nullable NodeId nextAskedLeader(Transition transition) {
@@ -132,10 +131,9 @@ public record ChangeProgress(
         .or(() -> findPaused(was, transition.record().fact()))
         .filter(transition.before().members().voters()::contains)
         .map(node -> new Step(node, removed.isPresent(), findAction(node, was, transition)))
-        .filter(
-            step ->
-                step.action != null
-                    || (was.drill().needsTerminal() && transition.record().cause() == null));
+        .filter(step ->
+            step.action != null
+                || (was.drill().needsTerminal() && transition.record().cause() == null));
   }
 
   /** Other changes defragment only to mend a weakness, for which any order will do. */
@@ -156,11 +154,10 @@ public record ChangeProgress(
   static @Nullable TraineeAction findAction(NodeId node, DrillProgress was, Transition transition) {
     CommandId cause = transition.record().cause();
     return was.response().actions().reversed().stream()
-        .filter(
-            each ->
-                cause == null
-                    ? each.outcome() == null && CommandNames.targets(each.command()).contains(node)
-                    : each.id().equals(cause))
+        .filter(each ->
+            cause == null
+                ? each.outcome() == null && CommandNames.targets(each.command()).contains(node)
+                : each.id().equals(cause))
         .findFirst()
         .orElse(null);
   }

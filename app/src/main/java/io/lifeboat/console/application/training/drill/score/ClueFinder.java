@@ -147,10 +147,8 @@ record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition t
           seen.degradation().treatments().stream()
                   .filter(each -> each.cause() == TreatmentCause.POLICY)
                   .filter(each -> each.priority() == RequestPriority.CRITICAL)
-                  .anyMatch(
-                      each ->
-                          each.treatment() == Treatment.READ_ONLY
-                              || each.treatment() == Treatment.SHED)
+                  .anyMatch(each ->
+                      each.treatment() == Treatment.READ_ONLY || each.treatment() == Treatment.SHED)
               ? Text.of(EvidenceMsg.REFUSED_BY_POLICY)
               : null;
       case FORGOTTEN_SWITCH ->
@@ -219,12 +217,11 @@ record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition t
     boolean isOneLink = malfunction.kind().isOnLink() && malfunction.nodes().size() == 2;
     return transition.traineeBefore().links().known().keySet().stream()
         .filter(link -> ofClients == (link.from().isClient() || link.to().isClient()))
-        .filter(
-            link ->
-                ofClients
-                    || (isOneLink
-                        ? hits(link.from()) && hits(link.to())
-                        : hits(link.from()) != hits(link.to())))
+        .filter(link ->
+            ofClients
+                || (isOneLink
+                    ? hits(link.from()) && hits(link.to())
+                    : hits(link.from()) != hits(link.to())))
         .sorted()
         .toList();
   }
@@ -238,13 +235,12 @@ record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition t
         links.stream()
             .filter(link -> lossPercent(link) > 0)
             .limit(MAX_LINKS)
-            .map(
-                link ->
-                    Text.of(
-                        EvidenceMsg.LOSS_ON,
-                        lossPercent(link),
-                        Wording.of(link.from()),
-                        Wording.of(link.to())))
+            .map(link ->
+                Text.of(
+                    EvidenceMsg.LOSS_ON,
+                    lossPercent(link),
+                    Wording.of(link.from()),
+                    Wording.of(link.to())))
             .toList();
     return losses.isEmpty() ? null : Text.of(EvidenceMsg.LOSSES, losses);
   }

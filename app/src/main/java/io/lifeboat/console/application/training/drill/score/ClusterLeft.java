@@ -60,21 +60,19 @@ record ClusterLeft(
     CommandId cause = transition.record().cause();
     return progress.response().actions().stream()
         .filter(each -> cause == null ? each.outcome() == null : each.id().equals(cause))
-        .anyMatch(
-            each ->
-                each.isChange()
-                    && !ActionRater.isExpected(each.command(), progress)
-                    && !progress.drill().asksFor(each.command()));
+        .anyMatch(each ->
+            each.isChange()
+                && !ActionRater.isExpected(each.command(), progress)
+                && !progress.drill().asksFor(each.command()));
   }
 
   /** The faults that still concern the members. A small quota is none once there is room. */
   List<InjectedFault> remainingFaults() {
     return state.ledger().active().stream()
         .filter(fault -> fault.kind() != FaultKind.QUOTA)
-        .filter(
-            fault ->
-                fault.targets().isEmpty()
-                    || fault.targets().stream().anyMatch(state.members()::isMember))
+        .filter(fault ->
+            fault.targets().isEmpty()
+                || fault.targets().stream().anyMatch(state.members()::isMember))
         .toList();
   }
 

@@ -34,18 +34,16 @@ final class Cures {
         && servedFrom - at < NEAR_MICROS
         && wasInTrouble(at, progress.outages().latest())
         && progress.response().actions().stream()
-            .noneMatch(
-                later ->
-                    later.isChange() && later.atMicros() > at && later.atMicros() < servedFrom);
+            .noneMatch(later ->
+                later.isChange() && later.atMicros() > at && later.atMicros() < servedFrom);
   }
 
   private static boolean wasInTrouble(long atMicros, List<Outages.Period> outages) {
     List<Outages.Period> before =
         outages.stream()
-            .filter(
-                each ->
-                    each.fromMicros() < atMicros - IN_FLIGHT_MICROS
-                        && each.toMicros() > atMicros - NEAR_MICROS)
+            .filter(each ->
+                each.fromMicros() < atMicros - IN_FLIGHT_MICROS
+                    && each.toMicros() > atMicros - NEAR_MICROS)
             .toList();
     return !before.isEmpty()
         && before.getLast().toMicros() > atMicros - (before.size() > 1 ? CALM_MICROS : 0);

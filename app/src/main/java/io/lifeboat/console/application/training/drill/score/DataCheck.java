@@ -31,18 +31,12 @@ final class DataCheck {
 
   static Finding of(DrillProgress progress) {
     return findLoss(progress)
-        .or(
-            () ->
-                findDamage(
-                    progress,
-                    progress.data().copies().damaged(),
-                    progress.data().values().wrongKeys()))
-        .orElseGet(
-            () ->
-                Finding.met(
-                    progress.drill().acceptsLoss()
-                        ? ChecklistMsg.WHOLE_BUT_LOSS
-                        : ChecklistMsg.WHOLE));
+        .or(() ->
+            findDamage(
+                progress, progress.data().copies().damaged(), progress.data().values().wrongKeys()))
+        .orElseGet(() ->
+            Finding.met(
+                progress.drill().acceptsLoss() ? ChecklistMsg.WHOLE_BUT_LOSS : ChecklistMsg.WHOLE));
   }
 
   static Finding seenBy(ConsoleState trainee, DrillProgress progress) {
@@ -56,10 +50,9 @@ final class DataCheck {
         trainee.members().all().stream().filter(trainee.detection()::isDamaged).sorted().toList();
     List<String> wrong =
         progress.data().values().wrongKeys().stream()
-            .filter(
-                key ->
-                    wasSpoiledByTrainee(key, progress)
-                        || wasRead(key, progress.data().values().changedMicros(), progress))
+            .filter(key ->
+                wasSpoiledByTrainee(key, progress)
+                    || wasRead(key, progress.data().values().changedMicros(), progress))
             .toList();
     return findLoss(progress)
         .or(() -> findDamage(progress, damaged, wrong))
@@ -102,12 +95,11 @@ final class DataCheck {
     return Optional.ofNullable(store.setBack())
         .filter(_ -> store.origin() == HistoryOrigin.SNAPSHOT)
         .filter(_ -> EngineAdapters.of(state).canBumpRevision(state))
-        .map(
-            back ->
-                Finding.open(
-                    ChecklistMsg.REVISION_SET_BACK,
-                    String.valueOf(back.from()),
-                    String.valueOf(back.to())));
+        .map(back ->
+            Finding.open(
+                ChecklistMsg.REVISION_SET_BACK,
+                String.valueOf(back.from()),
+                String.valueOf(back.to())));
   }
 
   /**
@@ -159,11 +151,10 @@ final class DataCheck {
     return !DrillKeys.mayBeWritten(key, progress.drill())
         && (progress.data().values().outsideKeys().contains(key)
             || progress.response().actions().stream()
-                .anyMatch(
-                    each ->
-                        each.outcome() instanceof Outcome.Ok
-                            && each.command() instanceof OperatorCommand.ClientWrite write
-                            && write.key().equals(key)));
+                .anyMatch(each ->
+                    each.outcome() instanceof Outcome.Ok
+                        && each.command() instanceof OperatorCommand.ClientWrite write
+                        && write.key().equals(key)));
   }
 
   /** Replicas that agree may all hold a wrong value, so the drill's keys must be read too. */
@@ -194,9 +185,8 @@ final class DataCheck {
     return progress.drill().needsTerminal()
         || progress.response().actions().stream()
             .filter(each -> each.atMicros() >= sinceMicros && each.outcome() instanceof Outcome.Ok)
-            .anyMatch(
-                each ->
-                    each.command() instanceof OperatorCommand.ClientRead read
-                        && read.key().equals(key));
+            .anyMatch(each ->
+                each.command() instanceof OperatorCommand.ClientRead read
+                    && read.key().equals(key));
   }
 }

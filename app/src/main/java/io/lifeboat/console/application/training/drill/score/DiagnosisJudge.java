@@ -49,9 +49,8 @@ final class DiagnosisJudge {
   Judgement judge(List<StartedMalfunction> all, List<Malfunction> drawn) {
     if (drawn.stream().anyMatch(each -> each.passesAs(said))
         && all.stream()
-            .anyMatch(
-                each ->
-                    each.kind().family() == Family.PASSING && each.nodes().containsAll(nodes))) {
+            .anyMatch(each ->
+                each.kind().family() == Family.PASSING && each.nodes().containsAll(nodes))) {
       return new Judgement(Verdict.INCOMPLETE, Text.of(DrillMsg.OBJECTION_PASSING), all);
     }
     List<StartedMalfunction> fitting = all.stream().filter(this::isExplained).toList();

@@ -189,11 +189,9 @@ final class DrillProgressReducer {
           was.data()
               .store()
               .findRewritten(f)
-              .forEach(
-                  key ->
-                      masked =
-                          masked.withWrite(
-                              key, transition.at(), null, was.drill(), intactReplicas));
+              .forEach(key ->
+                  masked =
+                      masked.withWrite(key, transition.at(), null, was.drill(), intactReplicas));
       case Fact.HistoryResumed f -> values = values.withRollback(isNeedlessLoss(f));
       case Fact.KeysDeleted f -> values = values.withDeleted(f.keys(), was.drill());
       case Fact.KeysOverwritten f -> values = values.withOverwritten(f.keys(), was.drill());
@@ -418,10 +416,9 @@ final class DrillProgressReducer {
 
   private boolean refusesWrites(ConsoleState state) {
     return WriteRefusal.of(state)
-        .filter(
-            reason ->
-                was.drill().isPlannedChange()
-                    || (was.drill().isAboutOverload() && reason == WriteRefusal.OPERATOR))
+        .filter(reason ->
+            was.drill().isPlannedChange()
+                || (was.drill().isAboutOverload() && reason == WriteRefusal.OPERATOR))
         .isPresent();
   }
 
@@ -477,10 +474,8 @@ final class DrillProgressReducer {
   private void onValue(String key, String value) {
     was.drill()
         .rightValue(key)
-        .ifPresent(
-            right ->
-                values =
-                    values.withWrite(key, RecordedValue.matches(right, value), transition.at()));
+        .ifPresent(right ->
+            values = values.withWrite(key, RecordedValue.matches(right, value), transition.at()));
   }
 
   /** A survivor may lack the last writes, but not as many as a second has requests. */
@@ -516,10 +511,9 @@ final class DrillProgressReducer {
     }
     boolean broken =
         transition.after().safety().judgements().stream()
-            .anyMatch(
-                each ->
-                    each.verdict() == SafetyState.Verdict.BROKEN
-                        && CHARGED_TO_TRAINEE.contains(each.property()));
+            .anyMatch(each ->
+                each.verdict() == SafetyState.Verdict.BROKEN
+                    && CHARGED_TO_TRAINEE.contains(each.property()));
     if (broken
         || values.loss() != null
         || intactReplicas.isAtRisk(
@@ -533,9 +527,8 @@ final class DrillProgressReducer {
   private @Nullable TraineeAction findActionInProgress() {
     CommandId cause = transition.record().cause();
     return actions.reversed().stream()
-        .filter(
-            each ->
-                cause == null ? each.isChange() && each.outcome() == null : each.id().equals(cause))
+        .filter(each ->
+            cause == null ? each.isChange() && each.outcome() == null : each.id().equals(cause))
         .findFirst()
         .orElse(null);
   }

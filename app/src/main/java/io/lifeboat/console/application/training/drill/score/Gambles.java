@@ -22,24 +22,22 @@ final class Gambles {
     return needless.stream()
         .filter(each -> promotesNamedDamage(each, progress))
         .findFirst()
-        .map(
-            action ->
-                Checklist.Finding.failed(ChecklistMsg.DAMAGE_PROMOTED, action.quoted())
-                    .causedBy(List.of(action)))
+        .map(action ->
+            Checklist.Finding.failed(ChecklistMsg.DAMAGE_PROMOTED, action.quoted())
+                .causedBy(List.of(action)))
         .or(() -> findWipes(needless));
   }
 
   private static boolean promotesNamedDamage(TraineeAction action, DrillProgress progress) {
     return action.command() instanceof OperatorCommand.TransferLeadership transfer
         && progress.response().diagnoses().stream()
-            .anyMatch(
-                each ->
-                    each.right()
-                        && each.atMicros() <= action.atMicros()
-                        && each.nodes().contains(transfer.node())
-                        && MalfunctionKind.ofWord(each.malfunction())
-                            .filter(MalfunctionKind::isDamage)
-                            .isPresent());
+            .anyMatch(each ->
+                each.right()
+                    && each.atMicros() <= action.atMicros()
+                    && each.nodes().contains(transfer.node())
+                    && MalfunctionKind.ofWord(each.malfunction())
+                        .filter(MalfunctionKind::isDamage)
+                        .isPresent());
   }
 
   /** One wrong target is a slip, which costs points. */

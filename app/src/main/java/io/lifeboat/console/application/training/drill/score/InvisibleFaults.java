@@ -28,9 +28,8 @@ public final class InvisibleFaults {
       return all;
     }
     return all.stream()
-        .map(
-            each ->
-                isInvisible(each, progress) ? each.withdrawnAt(progress.time().nowMicros()) : each)
+        .map(each ->
+            isInvisible(each, progress) ? each.withdrawnAt(progress.time().nowMicros()) : each)
         .toList();
   }
 

@@ -29,10 +29,8 @@ final class MarginCheck {
         .filter(each -> each.spendsMargin() && each.isUnnecessary())
         .filter(each -> each.outcome() != null || progress.end() != null)
         .findFirst()
-        .map(
-            action ->
-                Finding.failed(ChecklistMsg.MARGIN_SPENT, action.quoted())
-                    .causedBy(List.of(action)))
+        .map(action ->
+            Finding.failed(ChecklistMsg.MARGIN_SPENT, action.quoted()).causedBy(List.of(action)))
         .orElseGet(() -> ofCurrentState(progress, state));
   }
 
@@ -75,9 +73,8 @@ final class MarginCheck {
       DrillProgress progress, ConsoleState state) {
     Set<NodeId> working = state.topology().workingGroup(state.service().leader());
     return progress.response().actions().stream()
-        .filter(
-            each ->
-                each.isUnnecessary() && !working.containsAll(CommandNames.targets(each.command())))
+        .filter(each ->
+            each.isUnnecessary() && !working.containsAll(CommandNames.targets(each.command())))
         .toList();
   }
 

@@ -65,18 +65,14 @@ record Missteps(
     List<Diagnosis> said = progress.response().diagnoses();
     return said.stream()
         .filter(Diagnosis::isMiss)
-        .anyMatch(
-            miss ->
-                said.stream().noneMatch(Diagnosis::right)
-                    || progress.malfunctions().stream()
-                        .filter(
-                            each ->
-                                ChangeCheck.isWeakness(each, progress)
-                                    || !progress.drill().isPlannedChange())
-                        .anyMatch(
-                            each ->
-                                each.settledMicros() == null
-                                    && each.atMicros() <= miss.atMicros()));
+        .anyMatch(miss ->
+            said.stream().noneMatch(Diagnosis::right)
+                || progress.malfunctions().stream()
+                    .filter(each ->
+                        ChangeCheck.isWeakness(each, progress)
+                            || !progress.drill().isPlannedChange())
+                    .anyMatch(each ->
+                        each.settledMicros() == null && each.atMicros() <= miss.atMicros()));
   }
 
   private static @Nullable Finding findIntactRemoval(
@@ -101,10 +97,9 @@ record Missteps(
         && progress.malfunctions().stream()
             .filter(each -> each.kind().isNodeSpecific() && each.nodes().contains(node))
             .map(StartedMalfunction::kind)
-            .allMatch(
-                kind ->
-                    kind.family() == MalfunctionKind.Family.NETWORK
-                        || (kind.family() == MalfunctionKind.Family.NODE && !kind.isDeath()));
+            .allMatch(kind ->
+                kind.family() == MalfunctionKind.Family.NETWORK
+                    || (kind.family() == MalfunctionKind.Family.NODE && !kind.isDeath()));
   }
 
   /** A new cluster starts without the old members, which is the solution of some drills. */
@@ -125,14 +120,13 @@ record Missteps(
         progress.malfunctions().stream().anyMatch(each -> each.nodes().contains(node));
     return progress.drill().tasks().stream()
         .map(DrillTask::standard)
-        .anyMatch(
-            goal ->
-                switch (goal) {
-                  case Standard.Changed asks -> asks.change() == Change.MOVE && asks.concerns(node);
-                  case Standard.Members asks -> asks.without().contains(node);
-                  case Standard.Voters asks ->
-                      isFaulty && asks.without() == Standard.Voters.Unwanted.FAULTY;
-                  default -> false;
-                });
+        .anyMatch(goal ->
+            switch (goal) {
+              case Standard.Changed asks -> asks.change() == Change.MOVE && asks.concerns(node);
+              case Standard.Members asks -> asks.without().contains(node);
+              case Standard.Voters asks ->
+                  isFaulty && asks.without() == Standard.Voters.Unwanted.FAULTY;
+              default -> false;
+            });
   }
 }

@@ -58,9 +58,8 @@ public record ObservedStore(
     start
         .quota()
         .databases()
-        .forEach(
-            (node, use) ->
-                sizes.put(node, new Fact.StoreMeasured(node, use.bytes(), use.quotaBytes(), 0)));
+        .forEach((node, use) ->
+            sizes.put(node, new Fact.StoreMeasured(node, use.bytes(), use.quotaBytes(), 0)));
     return new ObservedStore(idsOf(start), Map.of(), false, sizes, Map.of(), null, List.of());
   }
 
@@ -124,11 +123,10 @@ public record ObservedStore(
   /** The keys that were written with the value that they had, which only their revision shows. */
   List<String> findRewritten(Fact.ValuesSampled sample) {
     return newerWrites(sample).entrySet().stream()
-        .filter(
-            each -> {
-              KeySample.Held known = sampled.get(each.getKey());
-              return known != null && known.value().equals(each.getValue().value());
-            })
+        .filter(each -> {
+          KeySample.Held known = sampled.get(each.getKey());
+          return known != null && known.value().equals(each.getValue().value());
+        })
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -189,16 +187,15 @@ public record ObservedStore(
       case Fact.LeaderElected f -> List.of(Text.of(DrillMsg.OBSERVED_LEADER, f.node()));
       case Fact.Certificates f ->
           f.all().stream()
-              .filter(
-                  each ->
-                      !each.needsRenewal()
-                          && transition
-                              .before()
-                              .run()
-                              .deployment()
-                              .certificateOf(each.owner())
-                              .filter(old -> !old.fingerprint().equals(each.fingerprint()))
-                              .isPresent())
+              .filter(each ->
+                  !each.needsRenewal()
+                      && transition
+                          .before()
+                          .run()
+                          .deployment()
+                          .certificateOf(each.owner())
+                          .filter(old -> !old.fingerprint().equals(each.fingerprint()))
+                          .isPresent())
               .map(each -> Text.of(DrillMsg.OBSERVED_CERTIFICATE, each.owner()))
               .toList();
       case Fact.StoreDiscarded f -> List.of(Text.of(DrillMsg.OBSERVED_DISCARDED, f.node()));

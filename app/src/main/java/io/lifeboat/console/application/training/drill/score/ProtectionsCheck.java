@@ -32,10 +32,9 @@ final class ProtectionsCheck {
     ConsoleState now = progress.left().state();
     return now.members().all().stream()
         .sorted()
-        .flatMap(
-            node ->
-                Setting.addedFlags(node, progress.left().start(), now, progress.drill())
-                    .flatMap(flag -> EngineAdapters.of(now).objectionTo(flag, node).stream()))
+        .flatMap(node ->
+            Setting.addedFlags(node, progress.left().start(), now, progress.drill())
+                .flatMap(flag -> EngineAdapters.of(now).objectionTo(flag, node).stream()))
         .findFirst()
         .map(objection -> new Finding(Checklist.State.OPEN, objection));
   }

@@ -59,10 +59,8 @@ public record SampledOutputs(List<Sample> samples, Set<NodeId> removed) {
 
   SampledOutputs withRemoval(NodeId node, long atMicros) {
     List<Sample> next = new ArrayList<>(samples);
-    next.removeIf(
-        each ->
-            shows(each, node, TroubleSign.EXIT_REASON)
-                && atMicros - each.atMicros < REMOVAL_MICROS);
+    next.removeIf(each ->
+        shows(each, node, TroubleSign.EXIT_REASON) && atMicros - each.atMicros < REMOVAL_MICROS);
     return new SampledOutputs(next, Sets.union(removed, Set.of(node)));
   }
 

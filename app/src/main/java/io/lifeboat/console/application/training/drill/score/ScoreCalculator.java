@@ -305,20 +305,18 @@ public final class ScoreCalculator {
         broke == null
             ? null
             : TaskEvaluator.countedAcknowledgements(progress)
-                .filter(
-                    each ->
-                        !progress.drill().isOnCall()
-                            || progress
-                                .left()
-                                .state()
-                                .run()
-                                .deployment()
-                                .external()
-                                .isPage(each.alarm().kind()))
+                .filter(each ->
+                    !progress.drill().isOnCall()
+                        || progress
+                            .left()
+                            .state()
+                            .run()
+                            .deployment()
+                            .external()
+                            .isPage(each.alarm().kind()))
                 .min(Comparator.comparingLong(DrillReducer.Acknowledgement::raisedMicros))
-                .map(
-                    each ->
-                        progress.time().holds().elapsedMicros(each.raisedMicros(), each.atMicros()))
+                .map(each ->
+                    progress.time().holds().elapsedMicros(each.raisedMicros(), each.atMicros()))
                 .orElse(null);
     Long diagnosed = first == null ? null : first.diagnosedMicros();
     return new DrillScore.Times(

@@ -74,9 +74,8 @@ final class ServiceCheck {
     // outage.
     return WriteRefusal.of(state)
         .map(_ -> Finding.open(ChecklistMsg.WRITES_REFUSED))
-        .or(
-            () ->
-                progress.drill().goals() == null ? Optional.empty() : findLosses(progress, state));
+        .or(() ->
+            progress.drill().goals() == null ? Optional.empty() : findLosses(progress, state));
   }
 
   /** Unless the load fits the capacity, shedding the other requests is the cure. */

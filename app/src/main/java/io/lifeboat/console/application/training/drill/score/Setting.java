@@ -35,10 +35,9 @@ import org.jspecify.annotations.Nullable;
 record Setting(Kind kind, String name) {
   private static final Set<String> SHIPPED_POLICIES =
       BuiltInPolicies.NAMES.stream()
-          .flatMap(
-              name ->
-                  Stream.of(PolicyLanguage.values())
-                      .map(language -> BuiltInPolicies.source(name, language).text()))
+          .flatMap(name ->
+              Stream.of(PolicyLanguage.values())
+                  .map(language -> BuiltInPolicies.source(name, language).text()))
           .collect(Collectors.toUnmodifiableSet());
 
   enum Kind {

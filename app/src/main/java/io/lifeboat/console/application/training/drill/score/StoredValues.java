@@ -90,10 +90,9 @@ public record StoredValues(
   StoredValues withDeleted(List<String> keys, Drill drill) {
     return withDestroyed(
         keys.stream()
-            .filter(
-                key ->
-                    DrillKeys.holdsData(key, drill)
-                        && !(wrongKeys.contains(key) && DrillKeys.mayBeWritten(key, drill)))
+            .filter(key ->
+                DrillKeys.holdsData(key, drill)
+                    && !(wrongKeys.contains(key) && DrillKeys.mayBeWritten(key, drill)))
             .toList(),
         ChecklistMsg.KEYS_GONE);
   }

@@ -53,12 +53,11 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
           checkService()
               .or(() -> ServiceCheck.findObstacle(progress, now).map(Checklist.Finding::detail))
               .or(() -> asks.mostMs() == 0 ? Optional.empty() : checkLatency(asks.mostMs()))
-              .or(
-                  () ->
-                      requireEach(
-                          external().exceeding(MemberMetric.LEADERLESS).keySet(),
-                          _ -> false,
-                          DrillMsg.MISSING_NODE))
+              .or(() ->
+                  requireEach(
+                      external().exceeding(MemberMetric.LEADERLESS).keySet(),
+                      _ -> false,
+                      DrillMsg.MISSING_NODE))
               .or(this::checkAction);
       case Standard.NodesRunning _ -> checkAllRunning();
       case Standard.Margin margin -> checkService().or(() -> checkMargin(margin.least()));
@@ -181,12 +180,11 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
     return progress.data().store().sizes().values().stream()
         .filter(size -> 2 * size.bytes() > size.quotaBytes())
         .min(Comparator.comparing(Fact.StoreMeasured::node))
-        .map(
-            size ->
-                Text.of(
-                    DrillMsg.MISSING_ROOM,
-                    size.node(),
-                    Math.ceil(100.0 * size.bytes() / size.quotaBytes())))
+        .map(size ->
+            Text.of(
+                DrillMsg.MISSING_ROOM,
+                size.node(),
+                Math.ceil(100.0 * size.bytes() / size.quotaBytes())))
         .or(() -> require(!external().isOutOfSpace(), DrillMsg.MISSING_DISARM));
   }
 
@@ -194,17 +192,15 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
     return checkFaultsOver()
         .or(this::checkAllRunning)
         .or(() -> requireEach(now.members().voters(), this::followsLeader, DrillMsg.MISSING_NODE))
-        .or(
-            () ->
-                require(!progress.data().store().hasDifferentHashes(), ChecklistMsg.HASHES_DIFFER))
+        .or(() ->
+            require(!progress.data().store().hasDifferentHashes(), ChecklistMsg.HASHES_DIFFER))
         .or(() -> requireOfFaulty(this::remembersItsVotes, DrillMsg.MISSING_ID))
         .or(this::checkSpace)
-        .or(
-            () ->
-                requireEach(
-                    progress.data().store().sizes().keySet(),
-                    this::fitsFirstQuota,
-                    DrillMsg.MISSING_DEFRAGMENTATION))
+        .or(() ->
+            requireEach(
+                progress.data().store().sizes().keySet(),
+                this::fitsFirstQuota,
+                DrillMsg.MISSING_DEFRAGMENTATION))
         .or(this::checkService);
   }
 
@@ -247,15 +243,14 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
     int voters = now.members().voters().size();
     int wanted = progress.drill().initialCluster().nodes();
     return require(voters == wanted, DrillMsg.MISSING_COUNT, voters, wanted)
-        .or(
-            () ->
-                requireEach(
-                    now.members().voters(),
-                    node ->
-                        !progress.change().started().contains(node)
-                            || ChangeCheck.weakMembers(progress).contains(node)
-                            || followsLeader(node),
-                    DrillMsg.MISSING_NODE))
+        .or(() ->
+            requireEach(
+                now.members().voters(),
+                node ->
+                    !progress.change().started().contains(node)
+                        || ChangeCheck.weakMembers(progress).contains(node)
+                        || followsLeader(node),
+                DrillMsg.MISSING_NODE))
         .or(this::checkService);
   }
 
@@ -289,33 +284,28 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
             DrillMsg.MISSING_COUNT,
             voters.size(),
             asks.count())
-        .or(
-            () ->
-                asks.without() == Standard.Voters.Unwanted.DOWN
-                    ? checkVotersRun()
-                    : requireOfFaulty(node -> !voters.contains(node), DrillMsg.MISSING_REMOVAL));
+        .or(() ->
+            asks.without() == Standard.Voters.Unwanted.DOWN
+                ? checkVotersRun()
+                : requireOfFaulty(node -> !voters.contains(node), DrillMsg.MISSING_REMOVAL));
   }
 
   private Optional<Text> checkMembers(Standard.Members asks) {
     return require(hasContinuedAsAsked(asks), DrillMsg.MISSING_ORIGIN)
-        .or(
-            () ->
-                requireEach(
-                    asks.without(),
-                    node -> !now.members().all().contains(node),
-                    DrillMsg.MISSING_REMOVAL))
-        .or(
-            () ->
-                requireEach(asks.nodes(), now.members().voters()::contains, DrillMsg.MISSING_VOTE))
+        .or(() ->
+            requireEach(
+                asks.without(),
+                node -> !now.members().all().contains(node),
+                DrillMsg.MISSING_REMOVAL))
+        .or(() ->
+            requireEach(asks.nodes(), now.members().voters()::contains, DrillMsg.MISSING_VOTE))
         .or(() -> requireEach(asks.nodes(), this::followsLeader, DrillMsg.MISSING_NODE))
-        .or(
-            () ->
-                require(!progress.data().store().hasDifferentHashes(), ChecklistMsg.HASHES_DIFFER))
-        .or(
-            () ->
-                requireOfFaulty(
-                    node -> !asks.newIds() || progress.data().store().hasNewId(node, now),
-                    DrillMsg.MISSING_ID))
+        .or(() ->
+            require(!progress.data().store().hasDifferentHashes(), ChecklistMsg.HASHES_DIFFER))
+        .or(() ->
+            requireOfFaulty(
+                node -> !asks.newIds() || progress.data().store().hasNewId(node, now),
+                DrillMsg.MISSING_ID))
         .or(this::checkService);
   }
 

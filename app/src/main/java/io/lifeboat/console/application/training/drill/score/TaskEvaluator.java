@@ -138,11 +138,10 @@ final class TaskEvaluator {
   static Stream<DrillReducer.Acknowledgement> countedAcknowledgements(DrillProgress progress) {
     long fault = firstMalfunctionMicros(progress);
     return progress.response().acknowledged().stream()
-        .filter(
-            each ->
-                each.raisedMicros() >= fault
-                    || (!progress.malfunctions().isEmpty()
-                        && progress.time().busy().excusesEarlyAlarm(each, fault)));
+        .filter(each ->
+            each.raisedMicros() >= fault
+                || (!progress.malfunctions().isEmpty()
+                    && progress.time().busy().excusesEarlyAlarm(each, fault)));
   }
 
   private static @Nullable Long actedMicros(

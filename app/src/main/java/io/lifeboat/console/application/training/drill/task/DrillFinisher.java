@@ -66,10 +66,8 @@ public record DrillFinisher(DrillSession session) {
         || (pendingGoals().findAny().isEmpty()
             && Checklist.of(progress)
                 .unmet()
-                .allMatch(
-                    item ->
-                        item.kind() == Checklist.Kind.CAUSE
-                            || item.state() == Checklist.State.FAILED));
+                .allMatch(item ->
+                    item.kind() == Checklist.Kind.CAUSE || item.state() == Checklist.State.FAILED));
   }
 
   /** The goals that the cluster may reach without the trainee. */

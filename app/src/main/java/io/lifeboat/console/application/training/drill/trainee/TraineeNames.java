@@ -21,8 +21,7 @@ public final class TraineeNames {
   public static Optional<Text> caption(Attendance attendance) {
     return Optional.of(of(attendance))
         .filter(names -> !names.isEmpty())
-        .map(
-            names ->
-                Text.of(attendance.isTeam() ? ResultMsg.TEAM_SCORE : ResultMsg.TRAINEE, names));
+        .map(names ->
+            Text.of(attendance.isTeam() ? ResultMsg.TEAM_SCORE : ResultMsg.TRAINEE, names));
   }
 }

@@ -198,21 +198,20 @@ final class LogCanvas extends Region {
   void jumpToDifference() {
     model
         .differenceAfter(selected)
-        .ifPresent(
-            difference -> {
-              follow.set(false);
-              if (!window.hasCellLabels()) {
-                window = new LogViewport(window.left(), LogViewport.CELL, window.width());
-              }
-              window = window.centredOn(difference.from(), model.bounds());
-              selectCell(
-                  model.rows().stream()
-                      .filter(row -> row.differsAt(difference.from()))
-                      .findFirst()
-                      .map(Row::node)
-                      .orElse(null),
-                  difference.from());
-            });
+        .ifPresent(difference -> {
+          follow.set(false);
+          if (!window.hasCellLabels()) {
+            window = new LogViewport(window.left(), LogViewport.CELL, window.width());
+          }
+          window = window.centredOn(difference.from(), model.bounds());
+          selectCell(
+              model.rows().stream()
+                  .filter(row -> row.differsAt(difference.from()))
+                  .findFirst()
+                  .map(Row::node)
+                  .orElse(null),
+              difference.from());
+        });
   }
 
   /** Selects a cell, in the reference's row if the node has none. Index 0 selects only the node. */

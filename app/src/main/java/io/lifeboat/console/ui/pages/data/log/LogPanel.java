@@ -67,11 +67,10 @@ final class LogPanel extends Sheet {
     VotesPanel votes = new VotesPanel(i18n);
     addDetail("votes", i18n.bind(LogMsg.VOTES_HEADING), votes, votes::show);
     heightProperty()
-        .subscribe(
-            height -> {
-              double ems = bar.isVisible() ? SURROUNDING_EMS : SURROUNDING_EMS_ON_STAGE;
-              canvas.setMaxHeight(Math.max(0, getHeight() - ems * key.getFont().getSize()));
-            });
+        .subscribe(height -> {
+          double ems = bar.isVisible() ? SURROUNDING_EMS : SURROUNDING_EMS_ON_STAGE;
+          canvas.setMaxHeight(Math.max(0, getHeight() - ems * key.getFont().getSize()));
+        });
     canvas.setOnSelectionChanged(this::onEntrySelected);
     canvas.selectCell(null, 0);
     display.selectedProperty().addListener((o, was, is) -> highlightNode(is));
@@ -92,11 +91,10 @@ final class LogPanel extends Sheet {
         Buttons.of("log-cells", i18n.bind(LogMsg.ZOOM_CELLS), () -> zoomTo(canvas.entries()));
     Button whole =
         Buttons.of("log-whole", i18n.bind(LogMsg.ZOOM_WHOLE), () -> zoomTo(canvas.whole()));
-    canvas.setOnPaint(
-        () -> {
-          cells.setDisable(canvas.isShowing(canvas.entries()));
-          whole.setDisable(canvas.isShowing(canvas.whole()));
-        });
+    canvas.setOnPaint(() -> {
+      cells.setDisable(canvas.isShowing(canvas.entries()));
+      whole.setDisable(canvas.isShowing(canvas.whole()));
+    });
     return new FlowPane(8, 4, cells, whole, index, hint, compact, follow);
   }
 

@@ -21,11 +21,10 @@ final class SlotWindow {
     long decided =
         state.nodes().stream()
             .filter(node -> node.canParticipate() && !node.cutOff())
-            .filter(
-                node ->
-                    rows.stream()
-                        .anyMatch(
-                            row -> row.node().equals(node.node()) && row.count(SlotState.HOLE) > 0))
+            .filter(node ->
+                rows.stream()
+                    .anyMatch(
+                        row -> row.node().equals(node.node()) && row.count(SlotState.HOLE) > 0))
             .mapToLong(ObservedNode::commitIndex)
             .min()
             .orElse(newest);
@@ -35,11 +34,10 @@ final class SlotWindow {
   /** The rows of all nodes. The leader's includes what later reports show to be decided. */
   static List<SlotRow> rows(ConsoleState state) {
     return state.logs().slots().rows().values().stream()
-        .map(
-            row ->
-                row.node().equals(state.service().leader())
-                    ? decidedUpTo(row, state.logOf(row.node()).commitIndex())
-                    : row)
+        .map(row ->
+            row.node().equals(state.service().leader())
+                ? decidedUpTo(row, state.logOf(row.node()).commitIndex())
+                : row)
         .toList();
   }
 

@@ -71,10 +71,9 @@ final class BreakCard extends Card {
     ConsoleState state = display.latest();
     return victim
         .chosen()
-        .or(
-            () ->
-                Optional.ofNullable(state.service().leader())
-                    .flatMap(leader -> RoleTargets.findHealthyFollower(state, leader)))
+        .or(() ->
+            Optional.ofNullable(state.service().leader())
+                .flatMap(leader -> RoleTargets.findHealthyFollower(state, leader)))
         .map(node -> actions.item(fault.key(), command(fault, node, state)));
   }
 
@@ -92,15 +91,14 @@ final class BreakCard extends Card {
 
   void show(ConsoleState state, List<NodeId> members) {
     victim.show(i18n.text(ReplicasMsg.A_FOLLOWER), members);
-    buttons.forEach(
-        (fault, button) -> {
-          Optional<ActionItem> item = item(fault);
-          button.show(
-              i18n.text(fault),
-              i18n.text(
-                  item.map(ActionItem::statusText).orElseGet(() -> Text.of(ReplicasMsg.NO_VICTIM))),
-              item.filter(ActionItem::isPossible).isPresent());
-        });
+    buttons.forEach((fault, button) -> {
+      Optional<ActionItem> item = item(fault);
+      button.show(
+          i18n.text(fault),
+          i18n.text(
+              item.map(ActionItem::statusText).orElseGet(() -> Text.of(ReplicasMsg.NO_VICTIM))),
+          item.filter(ActionItem::isPossible).isPresent());
+    });
     List<DamageStep> next = DamageStep.all(state);
     if (!next.equals(shown)) {
       shown = next;

@@ -106,23 +106,20 @@ record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
     Map<ReplicasMsg, List<NodeId>> groups = new EnumMap<>(ReplicasMsg.class);
     sample.keys().stream()
         .filter(key -> key.key().equals(write.key()))
-        .forEach(
-            key -> {
-              for (NodeId node : new TreeSet<>(state.members().all())) {
-                boolean reported =
-                    sample.current().contains(node) || sample.behind().contains(node);
-                ReplicasMsg group =
-                    key.heldBy(node)
-                        .filter(held -> held.version() >= index)
-                        .map(
-                            held ->
-                                held.value().equals(KeySample.shorten(write.value()))
-                                    ? ReplicasMsg.HAVE_IT
-                                    : ReplicasMsg.HOLD_ANOTHER)
-                        .orElse(reported ? ReplicasMsg.LACK_IT : ReplicasMsg.NOT_REPORTED);
-                groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(node);
-              }
-            });
+        .forEach(key -> {
+          for (NodeId node : new TreeSet<>(state.members().all())) {
+            boolean reported = sample.current().contains(node) || sample.behind().contains(node);
+            ReplicasMsg group =
+                key.heldBy(node)
+                    .filter(held -> held.version() >= index)
+                    .map(held ->
+                        held.value().equals(KeySample.shorten(write.value()))
+                            ? ReplicasMsg.HAVE_IT
+                            : ReplicasMsg.HOLD_ANOTHER)
+                    .orElse(reported ? ReplicasMsg.LACK_IT : ReplicasMsg.NOT_REPORTED);
+            groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(node);
+          }
+        });
     return groups.entrySet().stream().map(each -> Text.of(each.getKey(), each.getValue())).toList();
   }
 }

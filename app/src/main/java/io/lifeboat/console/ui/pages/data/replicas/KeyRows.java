@@ -122,22 +122,18 @@ record KeyRows(List<Row> rows, @Nullable Text footer, boolean isFoldable) {
       Fact.ValuesSampled sample, List<ColumnHead> columns, KeySample key, ColumnHead column) {
     Optional<KeySample.Held> own = key.heldBy(column.node());
     return columns.stream()
-        .filter(
-            other ->
-                !isInDoubt(other)
-                    || other.checksum().standing() == ReplicaChecksum.Standing.DISPUTED)
+        .filter(other ->
+            !isInDoubt(other) || other.checksum().standing() == ReplicaChecksum.Standing.DISPUTED)
         .map(ColumnHead::node)
-        .anyMatch(
-            other -> {
-              Optional<KeySample.Held> theirs = key.heldBy(other);
-              boolean isComparable =
-                  sample.current().containsAll(List.of(column.node(), other))
-                      || own.map(KeySample.Held::version)
-                          .equals(theirs.map(KeySample.Held::version));
-              return isComparable
-                  && !own.equals(theirs)
-                  && (isInDoubt(column) || holders(own) <= holders(theirs));
-            });
+        .anyMatch(other -> {
+          Optional<KeySample.Held> theirs = key.heldBy(other);
+          boolean isComparable =
+              sample.current().containsAll(List.of(column.node(), other))
+                  || own.map(KeySample.Held::version).equals(theirs.map(KeySample.Held::version));
+          return isComparable
+              && !own.equals(theirs)
+              && (isInDoubt(column) || holders(own) <= holders(theirs));
+        });
   }
 
   private static int holders(Optional<KeySample.Held> held) {
@@ -160,12 +156,11 @@ record KeyRows(List<Row> rows, @Nullable Text footer, boolean isFoldable) {
     }
     Text text =
         key.heldBy(node)
-            .map(
-                held ->
-                    format(
-                        isOfLoad(key.key())
-                            ? PADDING.matcher(held.value()).replaceAll("")
-                            : held.value()))
+            .map(held ->
+                format(
+                    isOfLoad(key.key())
+                        ? PADDING.matcher(held.value()).replaceAll("")
+                        : held.value()))
             .orElseGet(() -> Text.of(isCurrent ? ReplicasMsg.NO_VALUE : ReplicasMsg.NO_VALUE_YET));
     boolean isOlder =
         key.heldBy(node)

@@ -66,12 +66,11 @@ final class TryCard extends Card {
     key.setOnAction(e -> read());
     // The example's value must not end up in another key by a slip of the hand.
     key.textProperty()
-        .subscribe(
-            (was, is) -> {
-              if (was.equals(EXAMPLE_KEY) && value.getText().equals(EXAMPLE_VALUE)) {
-                value.clear();
-              }
-            });
+        .subscribe((was, is) -> {
+          if (was.equals(EXAMPLE_KEY) && value.getText().equals(EXAMPLE_VALUE)) {
+            value.clear();
+          }
+        });
     value.setId("write-value");
     value.setOnAction(e -> write());
     sentence.setId("hand-answer");

@@ -13,11 +13,10 @@ final class AccessibleCodeArea extends CodeArea {
     setAccessibleRole(AccessibleRole.TEXT_AREA);
     textProperty().addListener(o -> notifyAccessibleAttributeChanged(AccessibleAttribute.TEXT));
     selectionProperty()
-        .addListener(
-            o -> {
-              notifyAccessibleAttributeChanged(AccessibleAttribute.SELECTION_START);
-              notifyAccessibleAttributeChanged(AccessibleAttribute.SELECTION_END);
-            });
+        .addListener(o -> {
+          notifyAccessibleAttributeChanged(AccessibleAttribute.SELECTION_START);
+          notifyAccessibleAttributeChanged(AccessibleAttribute.SELECTION_END);
+        });
     caretPositionProperty()
         .addListener(o -> notifyAccessibleAttributeChanged(AccessibleAttribute.CARET_OFFSET));
   }

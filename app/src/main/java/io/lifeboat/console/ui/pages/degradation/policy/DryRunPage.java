@@ -99,25 +99,23 @@ final class DryRunPage extends VBox {
     samples.setValue(dryRun.sample());
     samples
         .valueProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (is != null && !isUpdating) {
-                dryRun.choose(is);
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (is != null && !isUpdating) {
+            dryRun.choose(is);
+          }
+        });
     yardstick.setId("compare-with");
     yardstick.getItems().add(ACTIVE);
     yardstick.getItems().addAll(BuiltInPolicies.NAMES);
     yardstick.setValue(ACTIVE);
     yardstick
         .valueProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (is != null && !isUpdating) {
-                dryRun.compareWith(is.equals(ACTIVE) ? null : is);
-                show();
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (is != null && !isUpdating) {
+            dryRun.compareWith(is.equals(ACTIVE) ? null : is);
+            show();
+          }
+        });
     refresh();
     return with;
   }
@@ -142,18 +140,17 @@ final class DryRunPage extends VBox {
   /** The current choices. Cheap enough to call many times a second. */
   void showChoices() {
     isUpdating = true;
-    choices.forEach(
-        (each, button) -> {
-          boolean possible = dryRun.isPossible(each);
-          button.setDisable(!possible);
-          button.setSelected(each == dryRun.choice());
-          PolicyMsg reason =
-              each == DryRunController.Choice.NOW ? PolicyMsg.NOW_NONE : PolicyMsg.RECORDED_NONE;
-          Label label = reasons.get(each);
-          if (label != null) {
-            Labels.showOrHide(label, possible ? "" : "(" + i18n.text(reason) + ")");
-          }
-        });
+    choices.forEach((each, button) -> {
+      boolean possible = dryRun.isPossible(each);
+      button.setDisable(!possible);
+      button.setSelected(each == dryRun.choice());
+      PolicyMsg reason =
+          each == DryRunController.Choice.NOW ? PolicyMsg.NOW_NONE : PolicyMsg.RECORDED_NONE;
+      Label label = reasons.get(each);
+      if (label != null) {
+        Labels.showOrHide(label, possible ? "" : "(" + i18n.text(reason) + ")");
+      }
+    });
     isUpdating = false;
   }
 

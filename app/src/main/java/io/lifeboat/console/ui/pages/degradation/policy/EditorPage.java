@@ -104,11 +104,10 @@ final class EditorPage extends BorderPane {
     for (PolicyLanguage each : PolicyLanguage.values()) {
       ToggleButton button = new ToggleButton(PolicyFiles.nameOf(each));
       button.setId("policy-language-" + kebabCase(each));
-      button.setOnAction(
-          e -> {
-            editor.setLanguage(each);
-            show();
-          });
+      button.setOnAction(e -> {
+        editor.setLanguage(each);
+        show();
+      });
       languages.put(each, button);
       language.getButtons().add(button);
     }

@@ -93,11 +93,10 @@ public final class PolicyPanel extends BorderPane implements Foldable {
     policies.versions().setOnChange(this::refresh);
     policies.activation().setOnChange(this::refresh);
     i18n.languageProperty()
-        .addListener(
-            (o, was, is) -> {
-              dryRun.refresh();
-              refresh();
-            });
+        .addListener((o, was, is) -> {
+          dryRun.refresh();
+          refresh();
+        });
     widthProperty().addListener((o, was, is) -> onWidthChanged(is.doubleValue()));
     layOut();
   }

@@ -59,13 +59,12 @@ final class PolicyProblemList extends ScrollPane {
       Hyperlink link = new Hyperlink();
       link.setMnemonicParsing(false);
       link.setOnAction(e -> goTo.accept(problem));
-      link.setOnKeyPressed(
-          e -> {
-            if (e.getCode() == KeyCode.ENTER) {
-              link.fire();
-              e.consume();
-            }
-          });
+      link.setOnKeyPressed(e -> {
+        if (e.getCode() == KeyCode.ENTER) {
+          link.fire();
+          e.consume();
+        }
+      });
       row = link;
     }
     row.setId((problem.isWarning() ? "policy-warning-" : "policy-fault-") + problem.line());

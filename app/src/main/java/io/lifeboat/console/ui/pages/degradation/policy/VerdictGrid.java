@@ -71,22 +71,21 @@ final class VerdictGrid extends VBox {
    */
   void show(String name, PolicyResults verdicts, @Nullable PolicyResults other) {
     title.setText(name);
-    cells.forEach(
-        (request, cell) -> {
-          Treatment treatment = verdicts.treatments().get(request);
-          Treatment beside = other == null ? null : other.treatments().get(request);
-          boolean differs = treatment != null && beside != null && treatment != beside;
-          String word = treatment == null ? "–" : i18n.text(DegradationFormatter.of(treatment));
-          cell.setText(differs ? "≠ " + word : word);
-          cell.pseudoClassStateChanged(DIFFERS, differs);
-          cell.pseudoClassStateChanged(LESS, treatment != null && treatment != Treatment.FULL);
-          MessageKey kind = DegradationFormatter.heading(request.kind());
-          MessageKey priority = DegradationFormatter.heading(request.priority());
-          cell.setAccessibleText(
-              differs && beside != null
-                  ? i18n.text(
-                      PolicyMsg.CELL_DIFFERS, kind, priority, word, DegradationFormatter.of(beside))
-                  : i18n.text(PolicyMsg.CELL, kind, priority, word));
-        });
+    cells.forEach((request, cell) -> {
+      Treatment treatment = verdicts.treatments().get(request);
+      Treatment beside = other == null ? null : other.treatments().get(request);
+      boolean differs = treatment != null && beside != null && treatment != beside;
+      String word = treatment == null ? "–" : i18n.text(DegradationFormatter.of(treatment));
+      cell.setText(differs ? "≠ " + word : word);
+      cell.pseudoClassStateChanged(DIFFERS, differs);
+      cell.pseudoClassStateChanged(LESS, treatment != null && treatment != Treatment.FULL);
+      MessageKey kind = DegradationFormatter.heading(request.kind());
+      MessageKey priority = DegradationFormatter.heading(request.priority());
+      cell.setAccessibleText(
+          differs && beside != null
+              ? i18n.text(
+                  PolicyMsg.CELL_DIFFERS, kind, priority, word, DegradationFormatter.of(beside))
+              : i18n.text(PolicyMsg.CELL, kind, priority, word));
+    });
   }
 }

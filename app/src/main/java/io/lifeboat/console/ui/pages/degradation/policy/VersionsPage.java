@@ -65,12 +65,11 @@ final class VersionsPage extends VBox {
     list.setCellFactory(TextFieldListCell.forListView(Converters.of(this::describe)));
     list.getSelectionModel()
         .selectedItemProperty()
-        .addListener(
-            (o, was, is) -> {
-              if (!isUpdating) {
-                versions.select(is);
-              }
-            });
+        .addListener((o, was, is) -> {
+          if (!isUpdating) {
+            versions.select(is);
+          }
+        });
     Buttons.withText(differences, "version-differences", i18n.bind(PolicyMsg.VERSION_DIFFERENCES));
     differences.setSelected(true);
     Buttons.withText(text, "version-text", i18n.bind(PolicyMsg.VERSION_TEXT));

@@ -164,31 +164,24 @@ record TrafficModel(
           .switchOf(degradeSwitch)
           .filter(
               turned -> SwitchFlip.isOn(degradeSwitch, state) && (turned.isForced() || !refusesAll))
-          .ifPresent(
-              turned ->
-                  chips.add(
-                      new Chip(
-                          "chip-" + DegradationFormatter.of(degradeSwitch).key().key(),
-                          DegradationFormatter.chipLabel(degradeSwitch, turned.isForced()),
-                          findDivertedStream(degradeSwitch, degradation, traffic),
-                          turned.isForced() ? "by-hand" : "automatic")));
+          .ifPresent(turned ->
+              chips.add(
+                  new Chip(
+                      "chip-" + DegradationFormatter.of(degradeSwitch).key().key(),
+                      DegradationFormatter.chipLabel(degradeSwitch, turned.isForced()),
+                      findDivertedStream(degradeSwitch, degradation, traffic),
+                      turned.isForced() ? "by-hand" : "automatic")));
     }
     for (RequestPriority priority : RequestPriority.values()) {
       Stream refused = new Stream(priority, RequestOutcome.REFUSED);
       findMainReason(priority, degradation, traffic)
-          .map(
-              reason ->
-                  refusesAll
-                      ? DegradationFormatter.of(TreatmentCause.NO_QUORUM).capitalised()
-                      : reason)
-          .filter(
-              reason ->
-                  chips.stream()
-                      .noneMatch(chip -> refused.equals(chip.stream) && chip.label.equals(reason)))
-          .ifPresent(
-              reason ->
-                  chips.add(
-                      new Chip("chip-reason-" + priority.ordinal(), reason, refused, "reason")));
+          .map(reason ->
+              refusesAll ? DegradationFormatter.of(TreatmentCause.NO_QUORUM).capitalised() : reason)
+          .filter(reason ->
+              chips.stream()
+                  .noneMatch(chip -> refused.equals(chip.stream) && chip.label.equals(reason)))
+          .ifPresent(reason ->
+              chips.add(new Chip("chip-reason-" + priority.ordinal(), reason, refused, "reason")));
     }
     return chips;
   }
@@ -214,17 +207,15 @@ record TrafficModel(
     Treatment treatment = degradation.treatmentOf(request);
     if (treatment == Treatment.SHED || treatment == Treatment.READ_ONLY) {
       return Arrays.stream(DegradeSwitch.values())
-          .filter(
-              degradeSwitch ->
-                  degradation.isOn(degradeSwitch)
-                      && SwitchForecast.explains(degradeSwitch, request, treatment))
+          .filter(degradeSwitch ->
+              degradation.isOn(degradeSwitch)
+                  && SwitchForecast.explains(degradeSwitch, request, treatment))
           .map(DegradationFormatter::of)
           .findFirst()
-          .or(
-              () ->
-                  degradation
-                      .treatment(request.kind(), request.priority())
-                      .map(cell -> DegradationFormatter.of(cell.cause())))
+          .or(() ->
+              degradation
+                  .treatment(request.kind(), request.priority())
+                  .map(cell -> DegradationFormatter.of(cell.cause())))
           .map(Text::capitalised);
     }
     if (degradation.gateway().isBreakerOpen()) {
@@ -253,11 +244,10 @@ record TrafficModel(
     ToDoubleFunction<Stream> diverted =
         stream ->
             stream.outcome.of(
-                traffic.sum(
-                    each ->
-                        each.priority() == stream.priority
-                            && SwitchForecast.explains(
-                                degradeSwitch, each, degradation.treatmentOf(each))));
+                traffic.sum(each ->
+                    each.priority() == stream.priority
+                        && SwitchForecast.explains(
+                            degradeSwitch, each, degradation.treatmentOf(each))));
     return Arrays.stream(RequestPriority.values())
         .map(priority -> new Stream(priority, outcome))
         .filter(stream -> diverted.applyAsDouble(stream) > 0)

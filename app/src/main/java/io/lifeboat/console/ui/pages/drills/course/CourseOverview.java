@@ -89,12 +89,11 @@ final class CourseOverview extends VBox {
     Drill next =
         drills
             .next()
-            .or(
-                () ->
-                    drills.entries().stream()
-                        .filter(ListEntry::isDue)
-                        .map(ListEntry::drill)
-                        .findFirst())
+            .or(() ->
+                drills.entries().stream()
+                    .filter(ListEntry::isDue)
+                    .map(ListEntry::drill)
+                    .findFirst())
             .orElse(null);
     Label title = Labels.withId(Labels.wrapping("course-next-title"), "drill-next-title");
     Label eyebrow = Labels.of(i18n.text(CourseMsg.NEXT), "course-eyebrow");

@@ -53,12 +53,11 @@ final class DetailLayer extends Pane {
     getChildren().add(box);
     setMinSize(0, 0);
     setVisible(false);
-    setOnMouseClicked(
-        e -> {
-          if (equals(e.getTarget())) {
-            close();
-          }
-        });
+    setOnMouseClicked(e -> {
+      if (equals(e.getTarget())) {
+        close();
+      }
+    });
     addEventFilter(
         KeyEvent.KEY_PRESSED,
         e -> {

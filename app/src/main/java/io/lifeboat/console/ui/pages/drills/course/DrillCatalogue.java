@@ -117,12 +117,11 @@ public final class DrillCatalogue extends StackPane {
         .flatMap(Scene::windowProperty)
         .flatMap(Window::focusedProperty)
         .orElse(false)
-        .subscribe(
-            (_, isFocused) -> {
-              if (isFocused) {
-                drills.reloadResults();
-              }
-            });
+        .subscribe((_, isFocused) -> {
+          if (isFocused) {
+            drills.reloadResults();
+          }
+        });
   }
 
   /** Adds the entry for classes to the menu. */

@@ -86,12 +86,11 @@ final class ProgressChart extends Pane {
         i18n.text(
             DrillMsg.PROGRESS_WORDS,
             shown.stream()
-                .map(
-                    each ->
-                        each.wasPassed()
-                            ? describe(each.drill(), each.percent())
-                            : i18n.text(
-                                ResultMsg.END_NOT_PASSED, describe(each.drill(), each.percent())))
+                .map(each ->
+                    each.wasPassed()
+                        ? describe(each.drill(), each.percent())
+                        : i18n.text(
+                            ResultMsg.END_NOT_PASSED, describe(each.drill(), each.percent())))
                 .collect(Collectors.joining(", "))));
   }
 

@@ -34,21 +34,19 @@ final class TraineeDetail extends VBox {
     name.setPrefColumnCount(20);
     Inputs.setPrompt(name, i18n.bind(DrillMsg.NAME));
     name.textProperty()
-        .addListener(
-            (_, _, typed) -> {
-              if (!isNameShown()) {
-                drills.setName(typed);
-              }
-            });
+        .addListener((_, _, typed) -> {
+          if (!isNameShown()) {
+            drills.setName(typed);
+          }
+        });
     name.setOnAction(_ -> course.details().close());
     name.focusedProperty()
-        .addListener(
-            (_, _, isFocused) -> {
-              // Another program may take the focus in the middle of a name.
-              if (!isFocused && (getScene() == null || !name.equals(getScene().getFocusOwner()))) {
-                drills.confirmName();
-              }
-            });
+        .addListener((_, _, isFocused) -> {
+          // Another program may take the focus in the middle of a name.
+          if (!isFocused && (getScene() == null || !name.equals(getScene().getFocusOwner()))) {
+            drills.confirmName();
+          }
+        });
     completed.setId("drill-completed");
     chart = new ProgressChart(i18n, appearance);
     VBox scores =

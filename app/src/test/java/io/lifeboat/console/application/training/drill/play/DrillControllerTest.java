@@ -157,19 +157,17 @@ class DrillControllerTest {
       drills.giveUp();
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () -> {
-                work();
-                return drills.debrief() != null;
-              });
+          .until(() -> {
+            work();
+            return drills.debrief() != null;
+          });
       drills.setName("Ada");
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () -> {
-                work();
-                return drills.results().done().size() == 1;
-              });
+          .until(() -> {
+            work();
+            return drills.results().done().size() == 1;
+          });
     }
     assertThat(drills.debrief().score().end()).isEqualTo(DrillEnd.GIVEN_UP);
     assertThat(drills.results().done().getFirst().name()).isEqualTo("Ada");

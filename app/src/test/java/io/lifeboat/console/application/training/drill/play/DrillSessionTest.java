@@ -151,17 +151,16 @@ class DrillSessionTest {
     until("the cue to start it", () -> asked(new LogbookCommand.GiveCue("restore")));
 
     // On the drill's thread, so that more facts pile up than it takes at once.
-    session.setOnChange(
-        () -> {
-          session.setOnChange(() -> {});
-          cluster.submit(new StartNode(N1));
-          pass(3_000);
-          for (int i = 0; i < 2_100; i++) {
-            cluster.beat();
-          }
-          cluster.submit(new KillNode(N1, 0));
-          cluster.submit(new LogbookCommand.TakeHint("restore", 1));
-        });
+    session.setOnChange(() -> {
+      session.setOnChange(() -> {});
+      cluster.submit(new StartNode(N1));
+      pass(3_000);
+      for (int i = 0; i < 2_100; i++) {
+        cluster.beat();
+      }
+      cluster.submit(new KillNode(N1, 0));
+      cluster.submit(new LogbookCommand.TakeHint("restore", 1));
+    });
     until(
         "the last fact",
         () -> session.status().tasks().stream().anyMatch(task -> task.hints() > 0));

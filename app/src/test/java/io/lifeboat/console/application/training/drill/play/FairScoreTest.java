@@ -383,15 +383,14 @@ class FairScoreTest {
     for (Drill drill : shipped()) {
       int unthinking =
           drill.tasks().stream()
-              .filter(
-                  task ->
-                      switch (task.standard()) {
-                        case Standard.Diagnose _, Standard.QueueShort _ -> false;
-                        case Standard.Voters _, Standard.Leader _, Standard.ValuesRight _ -> false;
-                        case Standard.Answered _, Standard.KeepValues _ -> false;
-                        case Standard.Act act -> act.commands().contains("compare-replicas");
-                        default -> true;
-                      })
+              .filter(task ->
+                  switch (task.standard()) {
+                    case Standard.Diagnose _, Standard.QueueShort _ -> false;
+                    case Standard.Voters _, Standard.Leader _, Standard.ValuesRight _ -> false;
+                    case Standard.Answered _, Standard.KeepValues _ -> false;
+                    case Standard.Act act -> act.commands().contains("compare-replicas");
+                    default -> true;
+                  })
               .mapToInt(DrillTask::points)
               .sum();
 

@@ -73,10 +73,9 @@ class ChangeConditionsTest {
         "3.4.23",
         "data",
         Stream.of(N1, N2, N3)
-            .map(
-                node ->
-                    new MemberSettings(
-                        node, null, "", "", node.value(), List.of(node.equals(N3) ? flag : QUOTA)))
+            .map(node ->
+                new MemberSettings(
+                    node, null, "", "", node.value(), List.of(node.equals(N3) ? flag : QUOTA)))
             .toList());
   }
 
@@ -104,9 +103,8 @@ class ChangeConditionsTest {
   private static Fact certificates(long othersUntil, long lastUntil) {
     return new Fact.Certificates(
         Stream.of(N1, N2, N3)
-            .map(
-                node ->
-                    new CertificateInfo(node, "aa", node.equals(N3) ? lastUntil : othersUntil, 50))
+            .map(node ->
+                new CertificateInfo(node, "aa", node.equals(N3) ? lastUntil : othersUntil, 50))
             .toList(),
         List.of(),
         Map.of());

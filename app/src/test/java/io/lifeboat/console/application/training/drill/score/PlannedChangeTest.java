@@ -308,10 +308,9 @@ class PlannedChangeTest {
     Drill drill = BuiltInDrills.load(name);
     long weak =
         LongStream.range(0, 1_000)
-            .filter(
-                seed ->
-                    drill.selectMalfunctions(seed).stream()
-                        .anyMatch(each -> drill.isWeakness(each.kind())))
+            .filter(seed ->
+                drill.selectMalfunctions(seed).stream()
+                    .anyMatch(each -> drill.isWeakness(each.kind())))
             .count();
 
     assertThat(weak).isBetween(450L, 550L);
@@ -322,10 +321,9 @@ class PlannedChangeTest {
     Drill drill = BuiltInDrills.load("etcd-patch");
 
     assertThat(LongStream.range(0, 100).map(seed -> DrillCluster.portableSeed(drill, seed)))
-        .allMatch(
-            seed ->
-                drill.selectMalfunctions(seed).stream()
-                    .noneMatch(each -> each.kind() == MalfunctionKind.DISK_WIPED));
+        .allMatch(seed ->
+            drill.selectMalfunctions(seed).stream()
+                .noneMatch(each -> each.kind() == MalfunctionKind.DISK_WIPED));
   }
 
   @ParameterizedTest

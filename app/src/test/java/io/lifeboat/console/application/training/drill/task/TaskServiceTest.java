@@ -47,22 +47,19 @@ class TaskServiceTest {
   private void start(Drill drill) {
     open(drill);
     cluster.start();
-    passUntil(
-        () ->
-            session.status().tasks().stream()
-                .anyMatch(each -> each.task().id().equals("diagnose")));
+    passUntil(() ->
+        session.status().tasks().stream().anyMatch(each -> each.task().id().equals("diagnose")));
   }
 
   private void passUntil(BooleanSupplier condition) {
     await()
         .pollInterval(Duration.ofMillis(20))
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              nanos.addAndGet(250_000_000);
-              cluster.beat();
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          nanos.addAndGet(250_000_000);
+          cluster.beat();
+          return condition.getAsBoolean();
+        });
   }
 
   private TerminalReply task(String line) {

@@ -175,10 +175,9 @@ class TraineeFilterTest {
         .doesNotContain("leader-killed\", \"steps");
     assertThat(his)
         .extracting(FactRecord::fact)
-        .anyMatch(
-            fact ->
-                fact instanceof Fact.CommandRequested request
-                    && request.command() instanceof LogbookCommand.GiveCue);
+        .anyMatch(fact ->
+            fact instanceof Fact.CommandRequested request
+                && request.command() instanceof LogbookCommand.GiveCue);
   }
 
   @Test

@@ -64,12 +64,11 @@ class OverloadOnEachEngineTest {
     try (EmbeddedCluster cluster = new EmbeddedCluster(config);
         ConsoleStore opened = ConsoleStore.of(cluster)) {
       store = opened;
-      cluster.subscribe(
-          record -> {
-            if (record.fact() instanceof Fact.OperationHistory ended) {
-              history.addAll(ended.operations());
-            }
-          });
+      cluster.subscribe(record -> {
+        if (record.fact() instanceof Fact.OperationHistory ended) {
+          history.addAll(ended.operations());
+        }
+      });
       cluster.start().toCompletableFuture().get();
       await(state -> state.client().totalAcknowledged() > 0);
 
@@ -119,10 +118,8 @@ class OverloadOnEachEngineTest {
             .count();
     RequestRates shown =
         TrafficSummary.of(samples)
-            .sum(
-                each ->
-                    each.kind() == RequestKind.WRITE
-                        || each.kind() == RequestKind.LINEARIZABLE_READ);
+            .sum(each ->
+                each.kind() == RequestKind.WRITE || each.kind() == RequestKind.LINEARIZABLE_READ);
     assertThat(shown.served() * (to - from) / 1e6)
         .isCloseTo((double) recorded, org.assertj.core.data.Percentage.withPercentage(2));
   }

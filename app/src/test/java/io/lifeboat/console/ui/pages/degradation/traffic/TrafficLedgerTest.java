@@ -79,13 +79,10 @@ class TrafficLedgerTest {
 
   static Stream<Arguments> cases() {
     return BuiltInPolicies.NAMES.stream()
-        .flatMap(
-            policy ->
-                Stream.concat(Stream.of(Set.of()), Stream.of(DegradeSwitch.values()).map(Set::of))
-                    .flatMap(
-                        forced ->
-                            Stream.of(true, false)
-                                .map(quorum -> Arguments.of(policy, forced, quorum))));
+        .flatMap(policy ->
+            Stream.concat(Stream.of(Set.of()), Stream.of(DegradeSwitch.values()).map(Set::of))
+                .flatMap(forced ->
+                    Stream.of(true, false).map(quorum -> Arguments.of(policy, forced, quorum))));
   }
 
   @ParameterizedTest
