@@ -226,7 +226,7 @@ final class ScriptedDamage {
               12,
               214));
     }
-    return facts;
+    return List.copyOf(facts);
   }
 
   /** Everybody has heard from everybody, some a little later than usual. */

@@ -27,7 +27,7 @@ public enum ToleranceLevel {
   public Set<SwitchName> switches() {
     if (this == NONE) {
       // These are part of the engines, and not protections of ours.
-      return Set.of(SwitchName.PRE_VOTE, SwitchName.QUORUM_READS);
+      return EnumSet.of(SwitchName.PRE_VOTE, SwitchName.QUORUM_READS);
     }
     Set<SwitchName> on = EnumSet.complementOf(EnumSet.of(SwitchName.AUTO_REPAIR));
     if (this != HIGH) {

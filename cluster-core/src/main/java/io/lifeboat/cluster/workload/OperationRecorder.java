@@ -383,7 +383,7 @@ public final class OperationRecorder {
     facts.add(new Fact.OperationHistory(++number, rest, complete, notFollowed));
     ended = new ArrayList<>();
     notFollowed = 0;
-    return facts;
+    return List.copyOf(facts);
   }
 
   /** The remaining operations at the end of the run. Open ones end as not known. */

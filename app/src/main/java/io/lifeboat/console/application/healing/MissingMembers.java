@@ -10,6 +10,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,7 @@ final class MissingMembers {
         .filter(event -> event.atMicros() < recovery.atMicros() + LEAVING_MICROS)
         .filter(event -> event.title().key() == FactsMsg.NODE_REMOVED)
         .forEach(event -> members.addAll(event.nodes()));
-    return members;
+    return Collections.unmodifiableSet(members);
   }
 
   private static boolean hasRemovedSince(long micros, ConsoleState state) {

@@ -57,7 +57,7 @@ public record RecoveryPlan(@Nullable Text reason, List<PlanStep> steps) {
     Command command = first.command();
     if (command == null) {
       Waits.beforeManual(first, state).ifPresent(steps::addFirst);
-      return steps;
+      return List.copyOf(steps);
     }
     Optional<PlanStep> wait = Waits.before(command, state);
     Optional<Text> obstacle = Attempts.findObstacle(command, state);
@@ -69,7 +69,7 @@ public record RecoveryPlan(@Nullable Text reason, List<PlanStep> steps) {
     } else {
       steps.set(0, Attempts.findFailure(command, state).map(first::afterFailure).orElse(first));
     }
-    return steps;
+    return List.copyOf(steps);
   }
 
   /** The step to take now; empty if there is none, or if it has no command. */

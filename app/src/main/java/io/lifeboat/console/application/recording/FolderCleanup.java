@@ -127,7 +127,7 @@ final class FolderCleanup {
         beyond.addFirst(file);
       }
     }
-    return beyond;
+    return List.copyOf(beyond);
   }
 
   private static long size(List<Path> files) {

@@ -42,7 +42,7 @@ record Grid(
       grids.add(firstAttempts(readiness, messages));
     }
     grids.add(allAttempts(attempts, messages));
-    return grids;
+    return List.copyOf(grids);
   }
 
   private static Grid allAttempts(List<Attempt> attempts, Messages messages) {

@@ -111,7 +111,7 @@ final class StatusTable {
         step.script().lines().forEach(line -> lines.add("       " + line));
       }
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static Text describeFaults(ConsoleState state) {

@@ -104,7 +104,7 @@ final class ExpectedText {
         ahead.add(new PendingRead(next, slots[endings[at]], Objects.toString(next.result(), "")));
       }
     }
-    return ahead;
+    return List.copyOf(ahead);
   }
 
   private long nextWriteCallTime(long now) {

@@ -216,13 +216,13 @@ public final class RecordChecksums {
    */
   static List<Finding> compare(NodeId node, Path directory, long upTo, List<Finding> known)
       throws IOException {
-    List<Finding> found = new ArrayList<>();
     Path file = file(node, directory);
     if (!Files.exists(file) || Files.size(file) == 0) {
-      return found;
+      return List.of();
     }
     long last = Math.min(upTo, AcknowledgedState.readOutdatedFrom(node, directory) - 1);
     List<SegmentFile.Name> names = SegmentFile.list(directory);
+    List<Finding> found = new ArrayList<>();
     try {
       for (int i = 0; i < names.size(); i++) {
         SegmentFile.Name name = names.get(i);
@@ -232,7 +232,7 @@ public final class RecordChecksums {
     } catch (NoSuchFileException compactedMeanwhile) {
       return List.of();
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private static long lastIntactIndex(SegmentFile.Name name, List<Finding> known) {

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -48,7 +49,7 @@ final class NetworkGroups {
             until);
       }
     }
-    return subjects;
+    return Collections.unmodifiableMap(subjects);
   }
 
   /** The title for a subject whose links are all cut, which is more than degraded. */

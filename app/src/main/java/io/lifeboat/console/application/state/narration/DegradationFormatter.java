@@ -197,7 +197,7 @@ public final class DegradationFormatter {
           .ifPresent(said::add);
     }
     left.forEach(change -> said.add(group(of(change.kind(), change.priority()), change.to())));
-    return said;
+    return List.copyOf(said);
   }
 
   /** Combines many classes with equal changes into one text and removes them from the list. */

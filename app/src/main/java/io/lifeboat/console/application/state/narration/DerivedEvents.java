@@ -36,7 +36,7 @@ final class DerivedEvents {
     addSplitVote(context, events);
     VoteEvents.describeFailedPreVote(context).ifPresent(events::add);
     SnapshotEvents.of(context).ifPresent(events::add);
-    return events;
+    return List.copyOf(events);
   }
 
   /** A node that leads a lower term than the highest one with a winner. */

@@ -78,7 +78,7 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
                 null,
                 false));
       }
-      return commands;
+      return List.copyOf(commands);
     }
   }
 

@@ -178,7 +178,7 @@ final class ClassRosterView extends BorderPane {
     roster
         .saveFailure()
         .ifPresent(e -> parts.add(Text.of(ClassMsg.NOT_STORED, ClassFormatter.reason(e))));
-    return parts;
+    return List.copyOf(parts);
   }
 
   private void showText(Label label, List<Text> parts) {

@@ -52,7 +52,7 @@ final class DegradationTexts {
               DegradationPanelMsg.CHOSEN, DegradationFormatter.of(chosen), operator(level.by())));
       parts.addAll(terms(level.reason(), level.untilMicros(), level.local(), state));
     }
-    return parts;
+    return List.copyOf(parts);
   }
 
   private static Text age(long sinceMicros, ConsoleState state) {
@@ -144,7 +144,7 @@ final class DegradationTexts {
     lines.add(
         DegradationFormatter.withOpenBreaker(
             figures.breaker(), DegradationFormatter.describeBreakerRules(figures.breaker())));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** Says so if fewer nodes are running than the tolerance level requires. */

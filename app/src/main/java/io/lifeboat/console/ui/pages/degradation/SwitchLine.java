@@ -99,7 +99,7 @@ final class SwitchLine {
       parts.add(
           Text.of(DegradationPanelMsg.FREES, 100 * forecast.effectOf(degradeSwitch).loadShare()));
     }
-    return parts;
+    return List.copyOf(parts);
   }
 
   private static Text describeCause(DegradeSwitch degradeSwitch, DegradationState degradation) {

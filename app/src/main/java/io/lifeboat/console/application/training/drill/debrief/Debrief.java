@@ -213,7 +213,7 @@ public record Debrief(
     if (busyMs > 0) {
       sentences.add(Text.of(DrillMsg.MACHINE_WAS_BUSY, busyMs / 1e3));
     }
-    return sentences;
+    return List.copyOf(sentences);
   }
 
   /** Like the chart and the times, the figures leave out a hold. */

@@ -57,7 +57,7 @@ record DamageStep(ReplicasMsg name, Text detail, boolean isDone) {
             progress.repairedMicros(),
             damage,
             isOver ? ReplicasMsg.WITHOUT_REPAIR : open));
-    return steps;
+    return List.copyOf(steps);
   }
 
   private static ReplicasMsg whyNotFound(ConsoleState state, InjectedDamage damage) {
