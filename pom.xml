@@ -28,7 +28,7 @@
 
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-08T00:00:00Z</project.build.outputTimestamp>
 
     <!--
       The one place of the JVM flags: tests, exec:exec, the launcher script (through files that app/pom.xml writes for it)
@@ -96,38 +96,38 @@
     <!-- Not named javafx.version: surefire hands user properties to the test JVM, and JavaFX reads that one. -->
     <openjfx.version>26.0.2</openjfx.version>
     <atomix.version>3.1.12</atomix.version>
-    <netty.version>4.1.137.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <guava.version>33.8.0-jre</guava.version>
-    <commons-lang.version>3.20.0</commons-lang.version>
-    <jackson.version>3.2.4</jackson.version>
-    <hash4j.version>0.24.0</hash4j.version>
+    <commons-lang.version>3.22.0</commons-lang.version>
+    <jackson.version>3.3.1</jackson.version>
+    <hash4j.version>0.32.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <luaj.version>3.0.1</luaj.version>
     <!-- polyglot and python must be of one version: Central's newest polyglot has no python. -->
-    <graalpy.version>25.1.3</graalpy.version>
+    <graalpy.version>25.5.5.0.3</graalpy.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <logback.version>1.6.10</logback.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <jmustache.version>1.16</jmustache.version>
+    <jmustache.version>1.17</jmustache.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
-    <controlsfx.version>11.2.4</controlsfx.version>
+    <controlsfx.version>11.2.6</controlsfx.version>
     <atlantafx.version>2.1.0</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
     <richtextfx.version>0.11.7</richtextfx.version>
-    <surefire.version>3.5.4</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <junit.version>6.1.3</junit.version>
     <testfx.version>4.0.18</testfx.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
-    <archunit.version>1.4.2</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
 
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <formatter.phase>verify</formatter.phase>
     <formatter.action>--dry-run</formatter.action>
@@ -404,7 +404,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
           <configuration>
             <propertiesEncoding>UTF-8</propertiesEncoding>
           </configuration>
@@ -441,23 +441,23 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
           <configuration>
             <artifactItems>
               <artifactItem>
@@ -475,7 +475,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.8.1</version>
           <configuration>
             <executable>${java.executable}</executable>
           </configuration>
@@ -483,7 +483,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.0</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.panteleyev</groupId>
@@ -493,7 +493,7 @@
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.1</version>
+          <version>2.9.3</version>
         </plugin>
         <plugin>
           <groupId>org.jacoco</groupId>
@@ -586,7 +586,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <phase>process-test-resources</phase>
@@ -603,7 +603,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>dependencies</id>
@@ -613,7 +613,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <banDuplicatePomDependencyVersions/>
                 <dependencyConvergence/>

@@ -125,7 +125,7 @@ public sealed interface Located {
     private Num number(Place place) throws BadScenarioException {
       try {
         return new Num(place, parser.getDecimalValue());
-      } catch (NumberFormatException e) {
+      } catch (JacksonException e) {
         // The exponent is too large for a decimal.
         BadScenarioException bad =
             problem(place, FileError.NOT_JSON.of(FileError.NO_NUMBER.of(parser.getString())));
