@@ -26,6 +26,7 @@ import io.lifeboat.console.ui.kit.context.Navigator;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.fx.NodeCaches;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.keys.ShellCommand;
@@ -438,6 +439,7 @@ public final class ConsoleWindow implements Navigator {
   public void stop() {
     frames.stop();
     panels.registry().attachAll();
+    NodeCaches.release(panels.ring());
   }
 
   /** The scene of the window; null before it is shown and after another one has replaced it. */

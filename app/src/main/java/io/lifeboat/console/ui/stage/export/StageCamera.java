@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.stage.export;
 import io.lifeboat.console.application.training.export.Film;
 import io.lifeboat.console.application.training.export.Frame;
 import io.lifeboat.console.application.training.export.Slide;
+import io.lifeboat.console.ui.kit.fx.NodeCaches;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -59,7 +60,8 @@ final class StageCamera {
     if (root.getLayoutBounds().getWidth() != Film.WIDTH) {
       prepare();
     }
-    stopCaching(root);
+    // A node outside its window is never painted there, and its cached picture may go stale.
+    NodeCaches.turnOff(root);
     SnapshotParameters parameters = new SnapshotParameters();
     parameters.setViewport(new Rectangle2D(0, 0, Film.WIDTH, Film.HEIGHT));
     root.snapshot(parameters, image)
@@ -74,14 +76,6 @@ final class StageCamera {
             0,
             Film.WIDTH);
     return new Frame(atMs, pixels);
-  }
-
-  /** A node outside its window is never painted there, and its cached picture may go stale. */
-  private static void stopCaching(Node node) {
-    node.setCache(false);
-    if (node instanceof Parent parent) {
-      parent.getChildrenUnmodifiable().forEach(StageCamera::stopCaching);
-    }
   }
 
   String caption() {
