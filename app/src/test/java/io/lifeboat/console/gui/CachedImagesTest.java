@@ -33,12 +33,10 @@ class CachedImagesTest extends GuiTest {
   /** Relies on internals of JavaFX: check again at each JavaFX update. */
   private static Set<Object> imagesInUse() throws ReflectiveOperationException {
     Set<Object> images = new HashSet<>();
-    synchronized (Renderer.class) {
-      for (Object renderer : ((Map<?, ?>) read(Renderer.class, "rendererMap", null)).values()) {
-        Object pool = read(Renderer.class, "imagePool", renderer);
-        synchronized (pool) {
-          images.addAll((List<?>) read(ImagePool.class, "locked", pool));
-        }
+    for (Object renderer : ((Map<?, ?>) read(Renderer.class, "rendererMap", null)).values()) {
+      Object pool = read(Renderer.class, "imagePool", renderer);
+      synchronized (pool) {
+        images.addAll((List<?>) read(ImagePool.class, "locked", pool));
       }
     }
     return images;
