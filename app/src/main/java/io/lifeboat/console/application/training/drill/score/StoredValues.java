@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param changedMicros when those keys last changed
  * @param wrongKeysByBackup the same for each backup that was written during the drill
  * @param isRolledBackNeedlessly whether the last restore lost writes that could have been kept
- * @param loss the first acknowledged data that the trainee destroyed, or null
+ * @param loss how the trainee first destroyed acknowledged data, or null
  * @param outsideKeys the drill's keys that the trainee has written as an outside client
  */
 public record StoredValues(
@@ -105,15 +106,25 @@ public record StoredValues(
         ChecklistMsg.KEYS_OVERWRITTEN);
   }
 
+  /** The keys of one command can be observed in several parts, and in any order. */
   private StoredValues withDestroyed(List<String> keys, ChecklistMsg how) {
-    return keys.isEmpty() ? this : withLoss(Text.of(how, keys));
+    if (keys.isEmpty()) {
+      return this;
+    }
+    if (loss != null && loss.key() == how && loss.arguments().getFirst() instanceof List<?> known) {
+      Stream<String> all = Stream.concat(known.stream().map(String::valueOf), keys.stream());
+      return replaceLoss(Text.of(how, all.distinct().sorted().toList()));
+    }
+    return withLoss(Text.of(how, keys));
   }
 
   StoredValues withLoss(Text what) {
-    return loss != null
-        ? this
-        : new StoredValues(
-            wrongKeys, changedMicros, wrongKeysByBackup, isRolledBackNeedlessly, what, outsideKeys);
+    return loss != null ? this : replaceLoss(what);
+  }
+
+  private StoredValues replaceLoss(Text what) {
+    return new StoredValues(
+        wrongKeys, changedMicros, wrongKeysByBackup, isRolledBackNeedlessly, what, outsideKeys);
   }
 
   StoredValues withRollback(boolean isNeedless) {

@@ -120,6 +120,19 @@ class DataCheckTest {
         .isEqualTo("Not passed: acknowledged data was overwritten (run-1a/k7).");
   }
 
+  @ParameterizedTest
+  @CsvSource({"run-…, drill/orders", "drill/orders, run-…"})
+  void verdictNamesDeletedKeysInWhateverOrderTheyAreObserved(String first, String second) {
+    DrillRun run =
+        begun("etcd-nospace")
+            .tell(new Fact.KeysDeleted(List.of(first)))
+            .tell(new Fact.KeysDeleted(List.of(second, first)))
+            .end(DrillEnd.DATA_AT_RISK);
+
+    assertThat(Messages.strict(Language.ENGLISH).format(DrillFormatter.verdict(run.score())))
+        .isEqualTo("Not passed: acknowledged data is gone (drill/orders and run-…).");
+  }
+
   @Test
   void modelAnswersAreSingleCommands() {
     for (String name : BuiltInDrills.WITH_ETCD) {
