@@ -33,6 +33,21 @@ class SecurityPanelTest extends GuiTest {
   }
 
   @Test
+  void longestPreviewIsShownInFull() throws Exception {
+    open(
+        new EmbeddedCluster(
+            ClusterConfig.defaults(7).withSize(3).withTolerance(ToleranceLevel.HIGH)),
+        1_000,
+        700);
+    openByPalette("Security");
+    await("a certificate", () -> textOf("connections-of-n1").equals("accepted"));
+
+    hover("action-turn-off-encryption");
+
+    assertThat(onFx(() -> Clipping.in(stage().getScene()))).isEmpty();
+  }
+
+  @Test
   void operatorCanRenewButNotBreakCertificates() throws Exception {
     open(
         new EmbeddedCluster(
