@@ -49,10 +49,14 @@ class FifthReleaseFilesTest {
         read("gone", null));
   }
 
-  /** Each directory has one node and 400 values of the largest size, 25 MiB in all. */
+  /**
+   * Each directory has one node and 400 values of the largest size, 25 MiB in all. The replicas can
+   * fill the heap, and next to other tests a full garbage collection outlasts the wait for a read.
+   */
   @ParameterizedTest
   @CsvSource({"data-raft, 65465", "data-paxos, 65529"})
   @Tag("slow")
+  @Tag("exclusive")
   void largestValuesBeyondTheQuotaAreOpenedAndRestored(String name, int size, @TempDir Path large)
       throws IOException {
     assertThat(StoreQuota.of(Runtime.getRuntime().maxMemory(), 1).bytes()).isLessThan(25 << 20);
