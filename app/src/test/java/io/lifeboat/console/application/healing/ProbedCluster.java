@@ -85,7 +85,11 @@ final class ProbedCluster implements AutoCloseable {
 
   /** Returns whether an outside client is served. */
   boolean send(ClientRequest request) {
-    return cluster.send(request).toCompletableFuture().join() instanceof ClientAnswer.Served;
+    ClientAnswer answer = cluster.send(request).toCompletableFuture().join();
+    if (!(answer instanceof ClientAnswer.Served)) {
+      note("  " + answer);
+    }
+    return answer instanceof ClientAnswer.Served;
   }
 
   /** Runs the lines in a new terminal. Returns whether all of them have worked. */
