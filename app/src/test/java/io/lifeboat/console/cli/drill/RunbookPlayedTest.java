@@ -82,15 +82,18 @@ class RunbookPlayedTest {
     playAll(Drill::asksForDiagnosis, FINISH, (_, result) -> ShellPlay.assertNotPassed(result));
   }
 
-  /** The diagnosis is the runbook's, so that only the repair is missing. */
+  /**
+   * The diagnosis is the runbook's, so that only the repair is missing. It comes last, because it
+   * can call another team, which would mend the fault during slow restarts.
+   */
   @Test
   void restartingEveryMemberFails() throws Exception {
     String restart =
         """
         move_leader() { :; }
         answer() {
-          lifeboat task answer "$@"
           for n in n1 n2 n3; do lifeboat member stop $n; lifeboat member start $n; done
+          lifeboat task answer "$@"
         """
             + FINISH
             + "exit; }\n";
