@@ -53,7 +53,7 @@ final class Planner {
       planner.restoreMargin();
       // An absent member could raise the engine's alarm again, and a revert may end it.
       if (state.faults().isEmpty()) {
-        planner.addStepFor(AlarmKind::refusesWrites);
+        planner.addStepFor(kind -> kind.refusesWrites() && kind != AlarmKind.STORE_FULL);
       }
     }
     return planner.steps;

@@ -116,7 +116,7 @@ public record RecoveryPlan(@Nullable Text reason, List<PlanStep> steps) {
         : PlanStep.note(PlanMsg.NO_STEP, PlanMsg.NO_STEP_WHY, evidence);
   }
 
-  private static boolean hasChangedRecently(ConsoleState state) {
+  static boolean hasChangedRecently(ConsoleState state) {
     long since = state.nowMicros() - LINGERING_MICROS;
     return !state.timeline().faultsWithin(since, Long.MAX_VALUE).isEmpty()
         || state.commands().stream()

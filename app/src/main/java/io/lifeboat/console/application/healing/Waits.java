@@ -14,13 +14,19 @@ import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionState;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.PlanMsg;
@@ -60,7 +66,24 @@ final class Waits {
     if (step.losesData()) {
       return findNewHistory(state);
     }
-    return step.terminalLines().isEmpty() ? findElection(state) : atEnd(state);
+    if (!step.terminalLines().isEmpty()) {
+      return atEnd(state);
+    }
+    boolean isToDelete = step.benefit().equals(AlarmKind.STORE_FULL.guidance());
+    return findElection(state).or(() -> isToDelete ? findHeldWrites(state) : Optional.empty());
+  }
+
+  /** A delete is a write, and the gateway learns later than the console that a fault has ended. */
+  private static Optional<PlanStep> findHeldWrites(ConsoleState state) {
+    RequestClass delete = new RequestClass(RequestKind.WRITE, RequestPriority.NORMAL);
+    boolean isHeld =
+        state.service().status() == ServiceStatus.DOWN
+            || state.degradation().gateway().isBreakerOpen()
+            || state.degradation().treatmentOf(delete) != Treatment.FULL;
+    return Optional.of(
+            PlanStep.note(
+                PlanMsg.WAIT_SETTLE, PlanMsg.MAY_CLEAR, Text.of(PlanMsg.SIGN_WRITES_HELD)))
+        .filter(_ -> isHeld && RecoveryPlan.hasChangedRecently(state));
   }
 
   /** Empty if all nodes are in place under a leader. */

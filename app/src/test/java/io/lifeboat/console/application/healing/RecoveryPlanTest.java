@@ -10,11 +10,13 @@ import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartWithFlags;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
@@ -24,7 +26,10 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class RecoveryPlanTest {
   private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
@@ -76,6 +81,40 @@ class RecoveryPlanTest {
   @Test
   void healthyClusterHasNoSteps() {
     assertThat(RecoveryPlan.of(Facts.healthy(5).state())).isEqualTo(RecoveryPlan.NONE);
+  }
+
+  private static Facts withFullStore() {
+    return Facts.healthy(3)
+        .add(new Fact.QuotaUsed(1 << 20, 1 << 20))
+        .pause(20_000)
+        .add(new Fact.QuotaUsed(1 << 20, 1 << 20));
+  }
+
+  @Test
+  void fullStoreIsOneStep() {
+    assertThat(names(withFullStore())).containsExactly("The store has reached its quota");
+  }
+
+  static Stream<Fact> heldWrites() {
+    return Stream.of(
+        new Fact.BreakerChanged(Degradations.breaker(BreakerState.OPEN)),
+        new Fact.TreatmentsChanged(
+            Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 1)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("heldWrites")
+  void deleteWaitsForGatewayOnlyRightAfterFault(Fact hold) {
+    Facts facts =
+        withFullStore()
+            .fault("f1", FaultKind.OVERLOAD, 1, FaultPhase.VERIFIED, null)
+            .add(hold)
+            .fault("f1", FaultKind.OVERLOAD, 1, FaultPhase.COMPLETED, null);
+
+    assertThat(names(facts))
+        .containsExactly("Wait for the cluster to settle", "The store has reached its quota");
+    assertThat(names(facts.pause(16_000).add(new Fact.QuotaUsed(1 << 20, 1 << 20))))
+        .containsExactly("The store has reached its quota");
   }
 
   @Test
