@@ -26,6 +26,9 @@ public record ServiceAccount(
   /** 68 minutes, which covers the longest scenario. */
   private static final int MAX_SLOTS = 16_384;
 
+  /** A minute. A slot that comes even later joins the next one, which bounds a report's cost. */
+  private static final int MAX_MOVED_SLOTS = 240;
+
   public static final long SLOT_MICROS = DueRequests.SLOT_MS * 1_000;
   public static final ServiceAccount EMPTY =
       new ServiceAccount(
@@ -99,14 +102,21 @@ public record ServiceAccount(
         total, slots, retries.plus(new Retries(from, atMicros, attempts.retries())), source);
   }
 
-  /** If a slot is first reported after a later one, its requests go to that one. */
+  /** On a busy machine, a slot can be first reported after later ones. */
   private static Chronicle<Slot> add(Chronicle<Slot> slots, Slot news) {
     int place = firstFrom(slots, news.fromMicros);
     if (place == slots.size()) {
       return slots.plus(news);
     }
     Slot known = slots.get(place);
-    return slots.with(place, new Slot(known.fromMicros, known.requests.plus(news.requests)));
+    if (known.fromMicros == news.fromMicros || slots.size() - place > MAX_MOVED_SLOTS) {
+      return slots.with(place, new Slot(known.fromMicros, known.requests.plus(news.requests)));
+    }
+    Chronicle<Slot> moved = slots.with(place, news);
+    for (int later = place + 1; later < slots.size(); later++) {
+      moved = moved.with(later, slots.get(later - 1));
+    }
+    return moved.plus(slots.getLast());
   }
 
   private static int firstFrom(List<Slot> slots, long micros) {

@@ -52,6 +52,13 @@ class ServiceAccountTest {
     assertThat(account.total().counts().served()).isEqualTo(slots.size());
   }
 
+  @Property(tries = 200)
+  void orderOfReportsDoesNotMatter(@ForAll List<@LongRange(max = 40) Long> slots) {
+    assertThat(accountOf(slots.stream().map(ServiceAccountTest::served).toList()).slots())
+        .isEqualTo(
+            accountOf(slots.stream().sorted().map(ServiceAccountTest::served).toList()).slots());
+  }
+
   @Test
   void totalOutlastsBoundedSlots() {
     ServiceAccount account =

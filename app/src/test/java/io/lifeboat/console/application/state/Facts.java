@@ -166,23 +166,27 @@ public final class Facts {
   public Facts load(int seconds, RequestPriority priority, RequestCounts counts) {
     for (int slot = 0; slot < seconds * 4; slot++) {
       pause(249);
-      DueRequests due =
-          new DueRequests(DueRequests.slotMsOf(atMicros), priority, counts, Latencies.NONE);
-      add(
-          new Fact.GatewayFigures(
-              250,
-              List.of(),
-              List.of(),
-              Degradations.breaker(BreakerState.CLOSED),
-              0,
-              0,
-              0,
-              0,
-              List.of(due),
-              null,
-              null));
+      requestsDueAt(atMicros, priority, counts);
     }
     return this;
+  }
+
+  public Facts requestsDueAt(long dueMicros, RequestPriority priority, RequestCounts counts) {
+    DueRequests due =
+        new DueRequests(DueRequests.slotMsOf(dueMicros), priority, counts, Latencies.NONE);
+    return add(
+        new Fact.GatewayFigures(
+            250,
+            List.of(),
+            List.of(),
+            Degradations.breaker(BreakerState.CLOSED),
+            0,
+            0,
+            0,
+            0,
+            List.of(due),
+            null,
+            null));
   }
 
   public List<FactRecord> records() {

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.Served;
@@ -29,6 +30,18 @@ class ClientsHeadlineTest {
     assertThat(said(facts.load(37, Served.HALF))).startsWith("50 % of recent requests");
     assertThat(said(facts.load(4, Served.NOT_SENT))).startsWith("0 % of recent requests");
     assertThat(said(facts.load(4, Served.ALL))).startsWith("Clients are served. ");
+  }
+
+  @Test
+  void requestsThatAreReportedLateLeaveShareWhenTheyAreOld() {
+    long missedMicros = facts.state().nowMicros() + 500_000;
+    facts
+        .pause(2_000)
+        .load(1, Served.HALF)
+        .requestsDueAt(missedMicros, RequestPriority.NORMAL, Served.NOT_SENT)
+        .load(1, Served.HALF);
+
+    assertThat(said(facts)).startsWith("50 % of recent requests");
   }
 
   private Facts outage(int seconds) {
