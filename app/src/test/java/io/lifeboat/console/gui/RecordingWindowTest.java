@@ -104,7 +104,8 @@ class RecordingWindowTest extends GuiTest {
     at(end);
     press(KeyCode.DIGIT2);
     await("the leader", () -> describe("n2").contains("Leader"));
-    assertThat(find("action-kill").isDisabled()).isTrue();
+    await("its actions", () -> isThere("action-kill") && textOf("face-name").equals("n2"));
+    assertThat(onFx(() -> find("action-kill").isDisabled())).isTrue();
     hover("action-kill");
     await("why", () -> textOf("face-preview").startsWith("This is a recording"));
     press(KeyCode.A);
