@@ -30,7 +30,7 @@ record FactRouter(StateBuilder builder) {
       case Fact.NodeLevels f -> RaftReducer.onNodeLevels(builder, f);
       case Fact.LeaderHeard f -> {
         builder.elections = ElectionsReducer.onHeartbeat(builder.elections, f);
-        new TimersReducer(builder).onLeaderHeard();
+        new TimersReducer(builder).onLeaderHeard(f);
       }
       case Fact.ReplicaDigest f -> {
         builder.digests = builder.digests.plus(f.node(), f.index(), f.digest(), builder.at);

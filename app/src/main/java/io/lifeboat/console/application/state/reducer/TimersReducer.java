@@ -32,9 +32,12 @@ record TimersReducer(StateBuilder builder) {
   }
 
   /** A timer that ran out while a majority still followed a leader decides nothing. */
-  void onLeaderHeard() {
+  void onLeaderHeard(Fact.LeaderHeard f) {
     TimersState was = builder.elections.timers();
-    if (!was.race().isEmpty()) {
+    // With processes, a follower can report the winner before the winner reports its election.
+    boolean isWinner =
+        f.term() > was.wonTerm() && was.race().stream().anyMatch(t -> t.node().equals(f.leader()));
+    if (!was.race().isEmpty() && !isWinner) {
       List<Timer> race = was.race().stream().filter(timer -> !isOutlived(timer)).toList();
       builder.elections = builder.elections.with(was.with(was.byNode(), race));
     }

@@ -105,6 +105,13 @@ class ElectionSceneTest {
   }
 
   @Test
+  void followerThatReportsWinnerEarlyDoesNotEndRace() {
+    Facts facts = Facts.healthy(3).killed(1).pause(540).ranOut(2, 541).pause(20).heard(3, 2, 2);
+
+    assertThat(summary(facts.ready(2, 2).state())).startsWith("n2 won because");
+  }
+
+  @Test
   void timersDoNotExplainAnElectionAfterAnOutage() {
     Facts facts = n2First().ranOut(3, 700).pause(20_000).levels(2, 1, 1, 7);
     assertThat(summary(facts.state())).isEmpty();
