@@ -47,7 +47,9 @@ final class DrillEngineOption {
       throw new UserErrorException(OnCallMsg.ONLY_ON_CALL, OnCall.NAME + asTyped());
     }
     Drill drill =
-        DrillFinder.isOnCall(requested) ? cases().draw(seed) : DrillFinder.find(requested, checker);
+        DrillFinder.isOnCall(requested)
+            ? cases().draw(seed)
+            : DrillFinder.find(requested, checker, OnCall.NAME);
     if (engine != null && engine != drill.initialCluster().engine()) {
       throw new UserErrorException(
           OnCallMsg.OTHER_ENGINE, drill.initialCluster().engine().word(), engine.word());

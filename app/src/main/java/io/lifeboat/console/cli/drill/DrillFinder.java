@@ -80,8 +80,12 @@ public final class DrillFinder {
         && PathArgument.find(requested, ENDINGS).isEmpty();
   }
 
-  /** Finds a drill in the file system, then among the built-in drills. */
-  static Drill find(String requested, FileChecker checker)
+  /**
+   * Finds a drill in the file system, then among the built-in drills.
+   *
+   * @param otherNames what else the command accepts, to suggest after a mistake
+   */
+  static Drill find(String requested, FileChecker checker, String... otherNames)
       throws UserErrorException, BadScenarioException {
     if (PathArgument.find(requested, ENDINGS).isPresent()) {
       return load(requested, checker);
@@ -99,14 +103,13 @@ public final class DrillFinder {
     if (incident.isPresent()) {
       return BuiltInIncidents.load(incident.get()).drill();
     }
+    List<String> drills = Stream.concat(Stream.of(otherNames), BuiltInDrills.ALL.stream()).toList();
     Optional<String> near =
         PathArgument.suggestSimilar(
-            requested,
-            Stream.concat(BuiltInDrills.ALL.stream(), BuiltInIncidents.NAMES.stream()).toList());
+            requested, Stream.concat(drills.stream(), BuiltInIncidents.NAMES.stream()).toList());
     throw near.isPresent()
         ? new UserErrorException(CliMsg.MISTAKE_NEAREST_DRILL, requested, near.get())
-        : new UserErrorException(
-            CliMsg.MISTAKE_NO_SUCH_DRILL, requested, List.copyOf(BuiltInDrills.ALL));
+        : new UserErrorException(CliMsg.MISTAKE_NO_SUCH_DRILL, requested, drills);
   }
 
   /** Reads a drill's file, and prints its warnings. */

@@ -161,6 +161,13 @@ class DrillCommandTest extends ConsoleCommandTest {
   }
 
   @Test
+  void suggestsOnCallLikeAnyDrill() {
+    assertThat(execute("drill", "oncall", "--lang", "en")).isEqualTo(2);
+    assertThat(execute("drill", "nope", "--lang", "en")).isEqualTo(2);
+    assertThat(err.toString()).contains("Did you mean on-call?", "Drills: on-call, ");
+  }
+
+  @Test
   void scoresRecordingWithBreakdown() throws IOException {
     Path file = record(DrillRun.model());
     assertThat(execute("score", file.toString(), "--lang", "en")).isZero();
