@@ -118,7 +118,49 @@ class RecordedVerdictsTest {
     assertThat(ENGLISH.format(debrief.account().get(1)))
         .startsWith("Of these, 1,176 were served late");
     assertThat(ENGLISH.format(debrief.account().getLast()))
-        .isEqualTo("In all, clients waited 32.8 s without any answer.");
+        .isEqualTo(
+            "The longest time without any answer was 3.3 s, and all such times add up to 32.8 s.");
+  }
+
+  @Test
+  void burstsOfSlowAnswersDoNotReadAsOneOutage() throws IOException {
+    Debrief debrief = debrief("slow-disk-replaced");
+    long longest =
+        debrief.clients().stalls().stream()
+            .mapToLong(stall -> stall.toMicros() - stall.fromMicros())
+            .max()
+            .orElseThrow();
+
+    assertThat(longest).isLessThan(5_000_000);
+    assertThat(ENGLISH.format(debrief.account().getLast()))
+        .contains("answer was " + ENGLISH.number(longest / 1e6, 1) + " s,", "add up to 70.7 s.");
+  }
+
+  @Test
+  void promotionIsObservedOnceAndEndsTheRepair() throws IOException {
+    Debrief debrief = debrief("slow-disk-replaced");
+
+    assertThat(debrief.observed())
+        .map(ENGLISH::format)
+        .containsExactly(
+            "Observed at 1:16: n1 became the leader.",
+            "Observed at 1:26: n2 was removed.",
+            "Observed at 1:32: n4 was added with the ID af988eac09dbe731.",
+            "Observed at 1:50: n4 was promoted.");
+    assertThat(ENGLISH.format(Objects.requireNonNull(debrief.reasons().decision())))
+        .endsWith("The last change, at 1:50: n4 was promoted.");
+  }
+
+  @Test
+  void lastStepInTerminalIsNotClaimed() throws IOException {
+    RecordedScore recorded =
+        read(
+            "slow-disk-replaced",
+            text -> text.replace("\"role\":\"PROMOTABLE\"", "\"role\":\"FOLLOWER\""));
+    Debrief debrief = Debrief.of(recorded.reducer(), recorded.scoredCourse().orElseThrow());
+
+    assertThat(ENGLISH.format(Objects.requireNonNull(debrief.reasons().decision())))
+        .contains("The last change, at 1:44: “Start n4");
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ClusterEvent;
@@ -53,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  * The debrief of a drill: what the trainee saw and did next to what really happened. Times are in
  * microseconds on one clock. Computed from the facts alone.
  *
+ * @param engine the one that was played on, whose terminology the texts need
  * @param seen alarms, tasks and the trainee's actions, sorted by time
  * @param truth what really happened, in three lanes
  * @param clients what the clients got over time
@@ -63,6 +65,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Debrief(
     Drill drill,
+    EngineKind engine,
     DrillScore score,
     Reasons reasons,
     long fromMicros,
@@ -78,9 +81,9 @@ public record Debrief(
     List<String> solution,
     List<Text> advice) {
 
-  /** The maximum number of consequences shown for an action. */
   private static final long ONE_CLICK_MICROS = 100_000;
 
+  /** The maximum number of consequences shown for an action. */
   private static final int CONSEQUENCES = 8;
 
   private static final KeysByName<ClientAvailability> SERVICE_SPANS =
@@ -163,6 +166,7 @@ public record Debrief(
     DrillScore score = ScoreCalculator.of(progress);
     return new Debrief(
         progress.drill(),
+        reducer.actualState().run().engine(),
         score,
         Reasons.of(progress, score),
         progress.time().begunMicros(),
@@ -203,7 +207,9 @@ public record Debrief(
     sentences.addAll(AccountFormatter.sentences(due));
     long unserved = score.times().unservedMicros();
     if (unserved >= RecentService.OVERDUE_MICROS && !progress.drill().isAboutOverload()) {
-      sentences.add(Text.of(DrillMsg.STALLED, unserved / 1e6));
+      // Slow answers come in bursts, so the sum alone would read as one long outage.
+      sentences.add(
+          Text.of(DrillMsg.STALLED, unserved / 1e6, progress.longestOutageMicros() / 1e6));
     }
     Long lostWrites = progress.data().lostWrites();
     if (lostWrites != null) {
@@ -253,9 +259,7 @@ public record Debrief(
   }
 
   private static Text describe(ObservedStore.Change change, DrillProgress progress) {
-    long elapsed =
-        progress.time().holds().elapsedMicros(progress.time().begunMicros(), change.atMicros());
-    return Text.of(DrillMsg.OBSERVED, elapsed / 1e6, change.words());
+    return Text.of(DrillMsg.OBSERVED, progress.time().clock(change.atMicros()), change.words());
   }
 
   // What the trainee saw

@@ -61,17 +61,18 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
       return Text.of(DrillMsg.DECIDED_BY_POSTPONING);
     }
     List<ObservedStore.Change> observed = progress.data().store().changes();
+    // The trainee's last step in a terminal may have left no trace.
+    DrillMsg lastSeen =
+        progress.drill().needsTerminal()
+            ? DrillMsg.DECIDED_IN_TERMINAL
+            : DrillMsg.DECIDED_BY_REPAIR;
     Optional<Text> lastStep =
         progress.response().actions().reversed().stream()
             .filter(each ->
                 each.isChange()
                     && (observed.isEmpty() || each.atMicros() >= observed.getLast().atMicros()))
             .findFirst()
-            .map(each ->
-                Text.of(
-                    DrillMsg.DECIDED_BY_REPAIR,
-                    each.quoted(),
-                    progress.time().clock(each.atMicros())));
+            .map(each -> Text.of(lastSeen, each.quoted(), progress.time().clock(each.atMicros())));
     if (lastStep.isPresent()) {
       return lastStep.get();
     }

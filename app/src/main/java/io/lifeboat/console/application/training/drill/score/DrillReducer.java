@@ -118,6 +118,10 @@ public final class DrillReducer {
       return outages.excusedMicros(currentOutageMicros(nowMicros));
     }
 
+    public long longestOutageMicros() {
+      return Math.max(outages.longestMicros(), currentOutageMicros(time.nowMicros()));
+    }
+
     long currentOutageMicros(long nowMicros) {
       Long since = outages.sinceMicros();
       return since == null ? 0 : time.runningMicros(since, nowMicros);

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.text.DrillMsg;
@@ -185,6 +186,11 @@ public record ObservedStore(
       case Fact.ValuesSampled f ->
           findRewritten(f).stream().map(key -> Text.of(DrillMsg.OBSERVED_REWRITTEN, key)).toList();
       case Fact.LeaderElected f -> List.of(Text.of(DrillMsg.OBSERVED_LEADER, f.node()));
+      case Fact.RoleChanged f when f.role() == Role.FOLLOWER ->
+          transition.before().node(f.node()).stream()
+              .filter(was -> was.role() == Role.PROMOTABLE)
+              .map(_ -> Text.of(DrillMsg.OBSERVED_PROMOTED, f.node()))
+              .toList();
       case Fact.Certificates f ->
           f.all().stream()
               .filter(each ->

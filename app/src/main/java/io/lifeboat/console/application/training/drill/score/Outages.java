@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param endedMicros the length of all outages that are over
  * @param excusedMicros the part of it that costs no points
+ * @param longestMicros the length of the longest outage that is over
  * @param sinceMicros the start of the current outage, or null
  * @param blamedMicros the last moment without a quorum, or at which the trainee disturbed the
  *     service
@@ -19,11 +20,12 @@ import org.jspecify.annotations.Nullable;
 record Outages(
     long endedMicros,
     long excusedMicros,
+    long longestMicros,
     @Nullable Long sinceMicros,
     long blamedMicros,
     long writesRefusedMicros,
     List<Period> latest) {
-  static final Outages NONE = new Outages(0, 0, null, Long.MIN_VALUE, 0, List.of());
+  static final Outages NONE = new Outages(0, 0, 0, null, Long.MIN_VALUE, 0, List.of());
 
   /** A cluster that has not recovered by itself after this time needs help. */
   private static final long MAX_STALL_MICROS = 15_000_000;
@@ -39,7 +41,13 @@ record Outages(
     return sinceMicros != null
         ? this
         : new Outages(
-            endedMicros, excusedMicros, micros, blamedMicros, writesRefusedMicros, latest);
+            endedMicros,
+            excusedMicros,
+            longestMicros,
+            micros,
+            blamedMicros,
+            writesRefusedMicros,
+            latest);
   }
 
   Outages endedAt(long micros, long lengthMicros) {
@@ -48,18 +56,31 @@ record Outages(
     next.add(new Period(sinceMicros == null ? micros : sinceMicros, micros));
     long excused = excusedMicros(lengthMicros);
     return new Outages(
-        endedMicros + lengthMicros, excused, null, blamedMicros, writesRefusedMicros, next);
+        endedMicros + lengthMicros,
+        excused,
+        Math.max(longestMicros, lengthMicros),
+        null,
+        blamedMicros,
+        writesRefusedMicros,
+        next);
   }
 
   Outages blamedAt(long micros) {
     return new Outages(
-        endedMicros, excusedMicros, sinceMicros, micros, writesRefusedMicros, latest);
+        endedMicros,
+        excusedMicros,
+        longestMicros,
+        sinceMicros,
+        micros,
+        writesRefusedMicros,
+        latest);
   }
 
   Outages withWritesRefusedFor(long micros) {
     return new Outages(
         endedMicros,
         excusedMicros,
+        longestMicros,
         sinceMicros,
         blamedMicros,
         writesRefusedMicros + micros,
