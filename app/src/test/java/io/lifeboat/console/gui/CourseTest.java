@@ -11,6 +11,7 @@ import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.results.RecordedDebriefs;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.DeploymentMsg;
+import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
@@ -33,6 +34,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
@@ -375,6 +377,43 @@ class CourseTest extends GuiTest {
     reveal(own);
     click(own);
     assertThat(textOf("drill-facts")).contains("nodes");
+  }
+
+  @Test
+  void earlierDebriefKeepsTerminologyOfItsOwnEngine() throws Exception {
+    Files.copy(
+        Path.of("src/test/resources/played/slow-disk-replaced.lifeboat.gz"),
+        Files.createDirectories(folder.resolve("recordings")).resolve("etcd.lifeboat.gz"));
+    played(
+        new DrillHistory.Attempt(
+            "2027-01-08T13:24:02Z",
+            "on-call-mixed-etcd-867653",
+            867653,
+            94,
+            95,
+            "done",
+            24.12,
+            76.79,
+            106.5,
+            null,
+            true,
+            false));
+    openCourse();
+
+    click("drill-all-attempts");
+    click("attempt-debrief-0");
+    await("the debrief", () -> isThere("debrief-total"));
+
+    assertThat(firstEvidence()).contains("A dead member has no process");
+    assertThat(i18n.text(EvidenceMsg.UNLIKE_NODE_FROZEN))
+        .as("the rest of the window")
+        .startsWith("An isolated node");
+    switchTo(Language.CHINESE);
+    assertThat(firstEvidence()).contains("成员");
+  }
+
+  private String firstEvidence() throws Exception {
+    return onFx(() -> ((Label) ((VBox) find("debrief-evidence")).getChildren().get(1)).getText());
   }
 
   @ParameterizedTest

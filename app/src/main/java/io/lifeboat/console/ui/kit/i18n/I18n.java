@@ -26,7 +26,11 @@ public final class I18n {
   private final ObjectProperty<EngineKind> engine = new SimpleObjectProperty<>(EngineKind.ATOMIX);
 
   public I18n(Language language) {
-    this.language = new SimpleObjectProperty<>(this, "language", language);
+    this(new SimpleObjectProperty<>(language));
+  }
+
+  private I18n(ObjectProperty<Language> language) {
+    this.language = language;
     for (Language each : Language.values()) {
       messages.put(each, Messages.of(each));
     }
@@ -34,6 +38,11 @@ public final class I18n {
 
   public ObjectProperty<Language> languageProperty() {
     return language;
+  }
+
+  /** For a view of another cluster than the window's. It shares the language. */
+  public I18n withOwnTerminology() {
+    return new I18n(language);
   }
 
   /** Switches to this engine's terminology. */

@@ -97,9 +97,9 @@ public final class DebriefView extends BorderPane {
   private String earlierDate = "";
 
   /** Creates the view for the most recent drill. */
-  public DebriefView(DrillController drills, I18n i18n, Appearance appearance) {
+  public DebriefView(DrillController drills, I18n ofWindow, Appearance appearance) {
     this.drills = drills;
-    this.i18n = i18n;
+    i18n = ofWindow.withOwnTerminology();
     setId("debrief");
     setMinSize(280, 150);
     title.setId("debrief-title");
@@ -215,6 +215,7 @@ public final class DebriefView extends BorderPane {
     if (debrief == null) {
       return;
     }
+    i18n.useTerminology(debrief.engine());
     DrillScore sum = debrief.score();
     title.setText(debrief.drill().title().in(i18n.language()));
     Labels.showOrHide(trainees, i18n, TraineeNames.caption(sum.attendance()).orElse(null));
