@@ -22,11 +22,12 @@ jar=$JAVA_HOME/bin/jar
 work=$(mktemp -d)
 trap 'wineserver -k 2>/dev/null; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
-export WINEPREFIX="$work/wine" WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml='
+export WINEPREFIX="$work/wine" WINEDEBUG=-all
 folder="$work/救生艇 (1) [usb]"
 unzip -q "$archive" -d "$work/unpacked"
 mv "$work"/unpacked/* "$folder"
-wineboot --init >/dev/null 2>&1
+# Keeps Wine from offering to download Mono and Gecko. Only here, because PowerShell does not start without mscoree.
+WINEDLLOVERRIDES='mscoree,mshtml=' wineboot --init >/dev/null 2>&1
 wineserver --persistent 2>/dev/null || true
 
 windows() { printf 'Z:%s' "$1" | tr / '\134'; }
