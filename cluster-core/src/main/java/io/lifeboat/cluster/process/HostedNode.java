@@ -2,7 +2,6 @@ package io.lifeboat.cluster.process;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Description;
-import io.lifeboat.cluster.detection.files.RecordChecksumWriter;
 import io.lifeboat.cluster.detection.files.ScanFindings;
 import io.lifeboat.cluster.detection.files.StartCheck;
 import io.lifeboat.cluster.engine.Compaction;
@@ -94,7 +93,7 @@ final class HostedNode implements LeaderListener {
     process = (LocalNodeProcess) factory.open(handle, open.cause(), this::exitBroken);
     handle.attach(process);
     replica = new ReplicaReporter(process.probe(), console);
-    var _ = new RecordChecksumWriter(context);
+
     console.send(new FromNode.Opened(tcp.port(self)));
   }
 

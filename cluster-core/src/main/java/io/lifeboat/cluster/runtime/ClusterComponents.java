@@ -13,7 +13,6 @@ import io.lifeboat.cluster.degradation.gateway.QuotaLimit;
 import io.lifeboat.cluster.degradation.gateway.WriteSizeLimit;
 import io.lifeboat.cluster.degradation.script.ScriptEngines;
 import io.lifeboat.cluster.detection.files.BackgroundScanner;
-import io.lifeboat.cluster.detection.files.RecordChecksumWriter;
 import io.lifeboat.cluster.detection.files.ScanFindings;
 import io.lifeboat.cluster.detection.files.StartCheck;
 import io.lifeboat.cluster.detection.replicas.DigestBarrier;
@@ -96,7 +95,6 @@ final class ClusterComponents {
   final NodeFactory nodes;
   final SecurityPolicy security;
   final DiskSpaceMonitor disks;
-  final RecordChecksumWriter checksums;
   final BackgroundScanner scans;
   final ReplicaComparison comparison;
   final StateCopyGuard states;
@@ -206,7 +204,6 @@ final class ClusterComponents {
     this.processes = new NodeProcesses(context, faults, nodes, security, digests::forget);
     RollingRestart rollingRestart = new RollingRestart(context, processes);
     this.membership = new MembershipChanges(context, processes, faults::onEndpointAdded);
-    this.checksums = new RecordChecksumWriter(context);
     this.scans = new BackgroundScanner(context, findings, switchesOn::contains);
     ReplicaArbiter arbiter = new ReplicaArbiter();
     copiedIndices.forEach(arbiter::onStateCopied);

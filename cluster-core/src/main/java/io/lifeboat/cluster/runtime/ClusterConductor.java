@@ -221,7 +221,7 @@ final class ClusterConductor implements AutoCloseable {
     threads.workload.shutdownNow();
     components.gateway.close();
     components.scans.close();
-    components.checksums.close();
+
     components.degradation.close();
     CompletableFuture<Void> ended = new CompletableFuture<>();
     threads.conductor.execute(() -> {

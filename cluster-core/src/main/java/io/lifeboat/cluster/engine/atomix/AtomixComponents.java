@@ -10,6 +10,7 @@ import io.lifeboat.cluster.engine.HeartbeatMonitor;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.ProcessScopedFactSink;
 import io.lifeboat.cluster.fact.FactSink;
+import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.EndpointServices;
@@ -19,6 +20,8 @@ import io.lifeboat.cluster.storage.keyvalue.ReplicaProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -40,6 +43,7 @@ final class AtomixComponents {
   final VoteGuard votes;
   final PreVoteTieBreaker preVotes;
   final AcknowledgedState acknowledged;
+  private final RecordChecksums checksums;
   final GuardedContext context;
   final RaftThread thread;
   final RaftServer server;
@@ -81,7 +85,7 @@ final class AtomixComponents {
         new PreVoteTieBreaker(
             self, System::nanoTime, Duration.ofMillis(config.electionTimeoutMs() / 2));
     this.acknowledged = AcknowledgedState.open(self, directory);
-    RecordChecksums.prepare(self, directory);
+    this.checksums = RecordChecksums.open(self, directory);
     this.endpoint = EndpointServices.of(self, setup.network(), setup.tcp());
     GuardedContext opened = null;
     try {
@@ -100,13 +104,14 @@ final class AtomixComponents {
               probe,
               log,
               acknowledged,
+              checksums,
               disk,
               timer,
               isOn);
       this.context = opened;
       raiseTermToLastVote();
       long lastIndexAtStart = context.getLogWriter().getLastIndex();
-      acknowledged.invalidateFrom(lastIndexAtStart + 1);
+      verifyStoredRecords(directory, lastIndexAtStart);
       this.thread = new RaftThread(context.getThreadContext(), () -> ended);
       this.leader = new LeaderContactTracker(self, facts);
       this.roles = new RoleMonitor(self, context, thread, facts, setup.leaders());
@@ -147,12 +152,31 @@ final class AtomixComponents {
       new LocalReadHandler(context, probe, monitor, lastIndexAtStart).register(endpoint);
     } catch (Throwable e) {
       endpoint.messaging().shutDown();
-      votes.close();
-      acknowledged.close();
+      closeFiles();
       if (opened != null) {
         opened.close();
       }
       throw e;
+    }
+  }
+
+  /** Lets the record guard know what the files should hold, even if no scan preceded the start. */
+  private void verifyStoredRecords(Path directory, long lastIndex) throws IOException {
+    IndexedLog log = context.getLog();
+    acknowledged.trim(checksums, log.firstIndex(), lastIndex);
+    for (Finding misplaced : RecordChecksums.compare(self, directory, lastIndex, List.of())) {
+      log.markMisplaced(Objects.requireNonNull(misplaced.index()));
+    }
+  }
+
+  /** Closes the files that are not the engine's. */
+  void closeFiles() {
+    votes.close();
+    acknowledged.close();
+    try {
+      checksums.close();
+    } catch (IOException e) {
+      LOG.warn("The checksums of {} could not be closed", self, e);
     }
   }
 

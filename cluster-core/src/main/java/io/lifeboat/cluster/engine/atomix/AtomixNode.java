@@ -12,7 +12,6 @@ import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.engine.LocalNodeProcess;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
-import io.lifeboat.cluster.engine.RecordSource;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LinkSuspicion;
@@ -43,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * cluster.
  */
 public final class AtomixNode
-    implements JournaledNodeProcess, ReconfigurableNodeProcess, LocalNodeProcess, RecordSource {
+    implements JournaledNodeProcess, ReconfigurableNodeProcess, LocalNodeProcess {
   private static final Logger LOG = LoggerFactory.getLogger(AtomixNode.class);
   private static final Duration ACT_LIMIT = Duration.ofSeconds(3);
   private static final Duration READ_LIMIT = Duration.ofSeconds(5);
@@ -357,8 +356,7 @@ public final class AtomixNode
         LOG.debug("{} did not leave its role cleanly", self, error);
       }
       thread.abandonRequests();
-      components.votes.close();
-      components.acknowledged.close();
+      components.closeFiles();
       return null;
     });
   }
@@ -378,24 +376,9 @@ public final class AtomixNode
     return thread.getWithTimeout(READ_LIMIT, () -> components.acknowledged.state());
   }
 
-  @Override
-  public AcknowledgedState.PendingRange newRecords() {
-    return components.acknowledged.takePendingRange();
-  }
-
-  @Override
-  public List<SegmentFile.Name> segments() {
+  /** The files of the log as the engine knows them. Their headers may be damaged by now. */
+  private List<SegmentFile.Name> segments() {
     return IndexedLog.filesOf(context.getLog());
-  }
-
-  @Override
-  public void confirmNewRecords() {
-    components.acknowledged.confirmPendingRange();
-  }
-
-  @Override
-  public void onNewRecords(Runnable listener) {
-    components.acknowledged.onChecksumsPending(listener);
   }
 
   /**

@@ -19,6 +19,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.storage.journal.AcknowledgedState;
 import io.lifeboat.cluster.storage.journal.FileDigits;
+import io.lifeboat.cluster.storage.journal.RecordChecksums;
 import io.lifeboat.cluster.storage.journal.SnapshotFiles;
 import io.lifeboat.cluster.storage.keyvalue.KeyValueType;
 import io.lifeboat.cluster.storage.keyvalue.ReplicaProbe;
@@ -64,6 +65,7 @@ final class GuardedContext extends RaftContext {
       ReplicaProbe probe,
       LogMonitor watch,
       AcknowledgedState acknowledged,
+      RecordChecksums checksums,
       DiskMonitor monitor,
       ElectionTimerTracker timer,
       Predicate<SwitchName> isOn)
@@ -104,7 +106,9 @@ final class GuardedContext extends RaftContext {
     this.configurations =
         new ConfigurationGuard(this, metaStore, () -> isOn.test(SwitchName.CONFIGURATION_GUARD));
     this.metaStore = new GuardedMetaStore(storage, metaStore, configurations);
-    getLog().replayAndSubscribe(configurations, watch);
+    getLog()
+        .replayAndSubscribe(
+            configurations, watch, new RecordChecksumWriter(checksums, maxEntryBytes(config)));
     setElectionTimeout(Duration.ofMillis(config.electionTimeoutMs()));
     setHeartbeatInterval(Duration.ofMillis(config.heartbeatMs()));
   }

@@ -87,6 +87,11 @@ final class IndexedLog extends RaftLog {
     return verifier;
   }
 
+  /** Reports that the log had another entry at this index before the node started. */
+  void markMisplaced(long index) {
+    fingerprints.invalidate(index);
+  }
+
   boolean isMisplaced(Indexed<RaftLogEntry> read) {
     return fingerprints.isMismatch(read);
   }
@@ -220,6 +225,7 @@ final class IndexedLog extends RaftLog {
     public <T extends RaftLogEntry> Indexed<T> append(T entry) {
       Indexed<T> appended;
       try (var _ = disk.startWrite()) {
+        listeners.forEach(listener -> listener.beforeAppend(getNextIndex(), entry));
         appended = super.append(entry);
       }
       lacksKeptEntries = appended.index() < keptIndex;

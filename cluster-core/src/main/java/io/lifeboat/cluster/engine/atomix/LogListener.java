@@ -5,6 +5,9 @@ import io.atomix.storage.journal.Indexed;
 
 /** Hears of each change of a node's log at once, on the Raft thread. */
 interface LogListener {
+  /** The engine is about to write this entry, and does not if this method fails. */
+  default void beforeAppend(long index, RaftLogEntry entry) {}
+
   /** An entry was appended, or was found in the log at the start. */
   void onAppended(Indexed<RaftLogEntry> entry);
 

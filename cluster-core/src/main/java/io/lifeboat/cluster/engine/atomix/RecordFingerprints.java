@@ -42,6 +42,14 @@ final class RecordFingerprints implements LogListener {
     marks = Arrays.copyOfRange(marks, from, from + count + LEAST_ROOM);
   }
 
+  /** Makes the entry that was found at this index a mismatch, until it is replaced. */
+  void invalidate(long index) {
+    long at = index - first;
+    if (at >= 0 && at < count) {
+      marks[(int) at] = ~marks[(int) at];
+    }
+  }
+
   /** Whether another entry was written at this index. */
   boolean isMismatch(Indexed<RaftLogEntry> read) {
     long at = read.index() - first;

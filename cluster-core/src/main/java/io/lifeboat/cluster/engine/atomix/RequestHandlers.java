@@ -47,9 +47,7 @@ record RequestHandlers(AtomixComponents node) {
   }
 
   private AppendResponse beforeAppendResponse(AppendRequest request, AppendResponse response) {
-    if (!request.entries().isEmpty()) {
-      node.acknowledged.invalidateFrom(request.prevLogIndex() + 1);
-    }
+
     if (response.succeeded()) {
       node.acknowledged.recordAcknowledged(
           response.lastLogIndex(), node.context.getLog().expectedLastIndex());

@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Two slots are written alternately, each with a checksum. If the process ends while it writes,
  * the other slot is valid and correct, because the response was not sent yet.
  *
- * <p>A slot also holds the first index whose {@link RecordChecksums} may be outdated. Those are
- * written later, so a process can end after it replaced an entry and before they follow. The index
- * has a separate checksum, because files of earlier versions lack it. For the same reason, a third
- * checksum covers the last {@link Commit}, and whether the engine's term or vote is being written.
+ * <p>A slot also holds the first index whose {@link RecordChecksums} may be outdated. Only versions
+ * up to 1.3.0, which wrote those later, leave such an index. It has a separate checksum, because
+ * files of still earlier versions lack it. For the same reason, a third checksum covers the last
+ * {@link Commit}, and whether the engine's term or vote is being written.
  */
 public final class AcknowledgedState implements AutoCloseable {
   private static final int PLACES = 2;
@@ -53,11 +53,10 @@ public final class AcknowledgedState implements AutoCloseable {
   private long term;
   private long vote;
   private boolean closed;
-  private long changedFrom;
+
   private long outdatedFrom;
   private Commit commit;
   private boolean changingTerm;
-  private Runnable newsListener = () -> {};
 
   /**
    * The stored state.
@@ -113,7 +112,6 @@ public final class AcknowledgedState implements AutoCloseable {
     this.commit = newest.commit;
     this.changingTerm = newest.changingTerm;
     this.outdatedFrom = newest.outdatedFrom;
-    this.changedFrom = outdatedFrom;
   }
 
   private static Path file(NodeId node, Path directory) {
@@ -233,43 +231,19 @@ public final class AcknowledgedState implements AutoCloseable {
     persist(Math.max(acknowledged, lastIndex));
   }
 
-  /** Entries from this index on may have been replaced. */
-  public synchronized void invalidateFrom(long from) {
-    changedFrom = Math.min(changedFrom, from);
-    persistOutdatedFrom(Math.min(outdatedFrom, from));
-    newsListener.run();
-  }
-
-  /**
-   * Sets the listener that runs whenever there may be {@link #takePendingRange}. It must not wait.
-   */
-  public synchronized void onChecksumsPending(Runnable listener) {
-    newsListener = listener;
-  }
-
-  /**
-   * The records whose checksums must be stored.
-   *
-   * @param changedFrom the first record that may have been replaced since the last call
-   * @param upTo the last complete record
-   */
-  public record PendingRange(long changedFrom, long upTo) {}
-
-  /** The new and replaced records since the last call. */
-  public synchronized PendingRange takePendingRange() {
-    PendingRange news = new PendingRange(changedFrom, acknowledged);
-    changedFrom = Long.MAX_VALUE;
-    return news;
-  }
-
-  /** No checksum is outdated, except for records replaced since {@link #takePendingRange}. */
-  public synchronized void confirmPendingRange() {
-    persistOutdatedFrom(changedFrom);
+  /** Removes the checksums outside the log, and those that are outdated. Call this at the start. */
+  public synchronized void trim(RecordChecksums checksums, long firstIndex, long lastIndex)
+      throws IOException {
+    checksums.retain(firstIndex, Math.min(lastIndex, outdatedFrom - 1));
+    if (outdatedFrom != Long.MAX_VALUE) {
+      outdatedFrom = Long.MAX_VALUE;
+      writeSlot();
+    }
   }
 
   /** Entries after this index are about to be removed, because a new leader requires it. */
   public synchronized void recordTruncation(long lastKept) {
-    invalidateFrom(lastKept + 1);
+
     persist(Math.min(acknowledged, lastKept));
   }
 
@@ -312,19 +286,10 @@ public final class AcknowledgedState implements AutoCloseable {
     if (closed || (sequence > 0 && index == acknowledged)) {
       return;
     }
-    if (index != acknowledged) {
-      newsListener.run();
-    }
+
     acknowledged = index;
 
     writeSlot();
-  }
-
-  private void persistOutdatedFrom(long index) {
-    if (!closed && index != outdatedFrom) {
-      outdatedFrom = index;
-      writeSlot();
-    }
   }
 
   private void writeSlot() {

@@ -41,7 +41,9 @@ public final class NodeScanner {
           scan, finding(FilePart.SEALS, FindingKind.BAD_SEALS, node + ".mark", null));
     }
     ScanResult judged = withoutRefusedVote(scan, directory, reported);
-    judged = verifyRecordChecksums(node, directory, judged, reported.acknowledged());
+    // A record that was never acknowledged could still be sent and committed.
+    long last = Math.max(reported.acknowledged(), scan.readableIndex());
+    judged = verifyRecordChecksums(node, directory, judged, last);
     Optional<Finding> forgotten = findLostEntries(node, judged, reported);
     if (forgotten.isPresent()) {
       judged = withFinding(judged, forgotten.get());

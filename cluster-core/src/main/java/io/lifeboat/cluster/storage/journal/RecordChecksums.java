@@ -5,7 +5,6 @@ import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.datadir.DurableFile;
-import io.lifeboat.cluster.storage.datadir.FileLease;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,42 +14,32 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the checksum of every record by its index, four bytes for each, in a file next to the log.
  * If a disk writes a record to the wrong place, the record's own checksum is correct but differs
- * from the stored one. Written some milliseconds after the engine, on another thread. A zero means
- * that the checksum is not known. No file stays open between two calls, because the engine may
- * delete it at any time. Confined to one thread.
+ * from the stored one. A zero means that the checksum is not known. Confined to one thread.
  *
  * <p>The first four bytes hold the index that the file starts after, in units of {@value #UNIT}
  * records. It is raised when the log was compacted.
  */
-public final class RecordChecksums {
+public final class RecordChecksums implements AutoCloseable {
   private static final int MAX_AT_ONCE = 16_384;
   private static final int UNIT = 16_384;
-  private static final Pattern NUMBERED = Pattern.compile("(n[1-9]-)([0-9]{1,18})\\.log");
 
-  private final SegmentFile.Source segments;
   private final Path file;
-  private SegmentFile.@Nullable Bookmark place;
-  private @Nullable Path follower;
-  private long segmentEnds;
+  private FileChannel channel;
   private long baseIndex;
-  private long nextIndex;
-  private boolean hasOutdatedTail;
 
-  private RecordChecksums(SegmentFile.Source segments, Path file) throws IOException {
-    this.segments = segments;
+  private RecordChecksums(Path file) throws IOException {
     this.file = file;
-    try (var _ = FileLease.acquireForOpen(file);
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      this.baseIndex = readBaseIndex(channel);
-      this.nextIndex = baseIndex + Math.max(1, channel.size() / Integer.BYTES);
-    }
+    this.channel = openForWriting(file);
+    this.baseIndex = readBaseIndex(channel);
+  }
+
+  private static FileChannel openForWriting(Path file) throws IOException {
+    return FileChannel.open(
+        file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
   }
 
   private static long readBaseIndex(FileChannel channel) throws IOException {
@@ -70,141 +59,53 @@ public final class RecordChecksums {
     return directory.resolve(node + ".crcs");
   }
 
-  /** Creates the file, if necessary, when a node starts. */
-  public static void prepare(NodeId node, Path directory) throws IOException {
-    Path file = file(node, directory);
-    if (!Files.exists(file)) {
-      Files.createDirectories(directory);
-      Files.createFile(file);
+  /** Opens a node's file for writing, or creates it. */
+  public static RecordChecksums open(NodeId node, Path directory) throws IOException {
+    return new RecordChecksums(file(node, directory));
+  }
+
+  /** Call this before the record is written, so that no crash leaves it without its checksum. */
+  public void store(long index, int checksum) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES).putInt(0, checksum);
+    while (bytes.hasRemaining()) {
+      channel.write(bytes, positionOf(index) + bytes.position());
     }
   }
 
-  /**
-   * Opens the file to append checksums.
-   *
-   * @param segments nothing is stored for a file whose header contradicts them
-   * @throws NoSuchFileException when the node was stopped and its files were deleted
-   */
-  public static RecordChecksums open(NodeId node, Path directory, SegmentFile.Source segments)
-      throws IOException {
-    return new RecordChecksums(segments, file(node, directory));
-  }
-
-  /**
-   * Removes the checksums of replaced records, and stores those of the records up to an index.
-   *
-   * @param changedFrom the first record that may have been replaced
-   * @param upTo the last complete record
-   */
-  public void storeUpTo(long changedFrom, long upTo) throws IOException {
-    if (changedFrom < nextIndex) {
-      nextIndex = Math.max(changedFrom, baseIndex + 1);
-      hasOutdatedTail = true;
-      resetPosition();
-    }
-    if (hasOutdatedTail) {
-      // Overwriting is not enough, because the log may now be shorter than this file.
-      try (var _ = FileLease.acquireForOpen(file);
-          FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-        channel.truncate((nextIndex - baseIndex) * Integer.BYTES);
-      }
-      hasOutdatedTail = false;
-    }
-    if (nextIndex > upTo) {
-      return; // the usual case, in which no file is read
-    }
-    Path full = follower;
-    if (full != null && Files.exists(full)) {
-      resetPosition(); // the remaining bytes of a full file are not a record
-    }
-    while (nextIndex <= upTo) {
-      SegmentFile.Bookmark from = place != null && nextIndex <= segmentEnds ? place : findSegment();
-      if (from == null || !append(from, Math.min(upTo, segmentEnds))) {
-        resetPosition(); // compacted or not created yet; tried again next time
-        return;
-      }
+  /** Removes the checksums of the records outside this range, which may be empty. */
+  public void retain(long firstIndex, long lastIndex) throws IOException {
+    startAfter((firstIndex - 1) / UNIT * UNIT);
+    long size = positionOf(Math.max(lastIndex, baseIndex) + 1);
+    if (size < channel.size()) {
+      // If a power failure brought these checksums back, the next records would count as damaged.
+      channel.truncate(size).force(true);
     }
   }
 
-  /** Stores the next checksums of one segment. False if it has none. */
-  private boolean append(SegmentFile.Bookmark from, long last) throws IOException {
-    long count = Math.clamp(last - nextIndex + 1, 0, MAX_AT_ONCE);
-    ByteBuffer sums = ByteBuffer.allocate((int) count * Integer.BYTES);
-    try (SegmentFile segment = SegmentFile.open(from);
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      long index = nextIndex;
-      for (; sums.hasRemaining(); index++) {
-        Integer sum = segment.checksum(index);
-        if (sum == null) {
-          break;
-        }
-        sums.putInt(sum);
-      }
-      channel.position((nextIndex - baseIndex) * Integer.BYTES);
-      sums.flip();
-      while (sums.hasRemaining()) {
-        channel.write(sums);
-      }
-      nextIndex = index;
-      place = segment.bookmark(nextIndex);
-      return sums.limit() > 0;
-    } catch (NoSuchFileException compactedMeanwhile) {
-      return false;
-    }
+  private long positionOf(long index) {
+    return (index - baseIndex) * Integer.BYTES;
   }
 
-  /** The segment with the next record, or null if there is none, for example after a compaction. */
-  private SegmentFile.@Nullable Bookmark findSegment() throws IOException {
-    List<SegmentFile.Name> names = segments.list();
-    if (!names.isEmpty()) {
-      discardBefore(Math.min(nextIndex, names.getFirst().firstIndex()));
-      nextIndex = Math.max(nextIndex, names.getFirst().firstIndex());
-    }
-    for (int i = names.size() - 1; i >= 0; i--) {
-      if (names.get(i).firstIndex() <= nextIndex) {
-        boolean last = i + 1 == names.size();
-        segmentEnds = last ? Long.MAX_VALUE : names.get(i + 1).firstIndex() - 1;
-        follower = last ? nextSegmentFile(names.get(i).file()) : null;
-        return new SegmentFile.Bookmark(names.get(i));
-      }
-    }
-    return null;
-  }
-
-  private void discardBefore(long index) throws IOException {
-    long raised = (index - 1) / UNIT * UNIT;
-    if (raised <= baseIndex) {
+  private void startAfter(long index) throws IOException {
+    if (index == baseIndex) {
       return;
     }
-    long from = (raised + 1 - baseIndex) * Integer.BYTES;
-    ByteBuffer kept;
-    try (var _ = FileLease.acquireForOpen(file);
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      kept = read(channel, from, Math.toIntExact(Math.max(0, channel.size() - from)));
-    }
+    long from = index < baseIndex ? channel.size() : positionOf(index + 1);
+    ByteBuffer kept = read(channel, from, Math.toIntExact(Math.max(0, channel.size() - from)));
     ByteBuffer content = ByteBuffer.allocate(Integer.BYTES + kept.remaining());
-    content.putInt(Math.toIntExact(raised / UNIT)).put(kept);
+    content.putInt(Math.toIntExact(index / UNIT)).put(kept);
+    channel.close();
     try {
       DurableFile.replace(file, content.array());
     } finally {
-      try (var _ = FileLease.acquireForOpen(file);
-          FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-        baseIndex = readBaseIndex(channel);
-      }
+      channel = openForWriting(file);
+      baseIndex = readBaseIndex(channel);
     }
   }
 
-  /** The file that the engine creates when this one is full. */
-  private static @Nullable Path nextSegmentFile(Path file) {
-    Matcher name = NUMBERED.matcher(FileDigits.asciiName(file));
-    return name.matches()
-        ? file.resolveSibling(name.group(1) + (Long.parseLong(name.group(2)) + 1) + ".log")
-        : null;
-  }
-
-  private void resetPosition() {
-    place = null;
-    follower = null;
+  @Override
+  public void close() throws IOException {
+    channel.close();
   }
 
   /**
@@ -214,7 +115,7 @@ public final class RecordChecksums {
    * @param upTo the last index to check
    * @param known damage that was already found; a segment is not read after it
    */
-  static List<Finding> compare(NodeId node, Path directory, long upTo, List<Finding> known)
+  public static List<Finding> compare(NodeId node, Path directory, long upTo, List<Finding> known)
       throws IOException {
     Path file = file(node, directory);
     if (!Files.exists(file) || Files.size(file) == 0) {

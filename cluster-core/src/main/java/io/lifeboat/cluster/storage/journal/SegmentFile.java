@@ -185,12 +185,6 @@ public final class SegmentFile implements AutoCloseable {
     }
   }
 
-  /** The place of this entry, or of the one after the last if there are fewer. */
-  Bookmark bookmark(long index) throws IOException {
-    int steps = seekTo(index - firstIndex) ? (int) (index - firstIndex) : recordsFound - 1;
-    return new Bookmark(name, firstIndex + steps, positions[steps]);
-  }
-
   /** The bytes of an entry; null when it is missing or its checksum is wrong. */
   public byte @Nullable [] entry(long index) throws IOException {
     long steps = index - firstIndex;

@@ -59,18 +59,4 @@ class AcknowledgedStateTest {
     assertThatThrownBy(() -> AcknowledgedState.read(N1, node))
         .isInstanceOf(AcknowledgedState.MarkDamagedException.class);
   }
-
-  @Test
-  void reportsPossiblyChangedRecordsOnce() throws IOException {
-    AcknowledgedState acknowledged = AcknowledgedState.open(N1, node);
-    acknowledged.recordAppended(10);
-    assertThat(acknowledged.takePendingRange())
-        .isEqualTo(new AcknowledgedState.PendingRange(Long.MAX_VALUE, 10));
-    acknowledged.recordTruncation(4);
-    acknowledged.recordAcknowledged(12, 12);
-    assertThat(acknowledged.takePendingRange())
-        .isEqualTo(new AcknowledgedState.PendingRange(5, 12));
-    assertThat(acknowledged.takePendingRange())
-        .isEqualTo(new AcknowledgedState.PendingRange(Long.MAX_VALUE, 12));
-  }
 }

@@ -24,12 +24,11 @@ class GrowingFilesTest {
 
   @Test
   void recordChecksumsStayBoundedAndDetectMisdirectedRecord() throws IOException {
-    RecordChecksums.prepare(N1, node);
+
     try (TestJournal journal = new TestJournal(node, 256 * 1024)) {
       for (long last = 10_000; last <= 60_000; last += 10_000) {
         journal.put(1, 10_000, 8, 8);
-        RecordChecksums.open(N1, node, () -> SegmentFile.list(node))
-            .storeUpTo(Long.MAX_VALUE, last);
+        TestJournal.storeChecksums(node, last - 9_999, last);
         journal.compact(last - 1_000);
       }
     }

@@ -83,11 +83,8 @@ class NodeScannerTest {
   void detectsMisplacedRecordWithValidChecksum() throws IOException {
     TestJournal.write(node);
     mark(LAST, 3);
-    RecordChecksums.prepare(N1, node);
-    RecordChecksums marks = RecordChecksums.open(N1, node, () -> SegmentFile.list(node));
-    marks.storeUpTo(Long.MAX_VALUE, 100);
-    marks.storeUpTo(Long.MAX_VALUE, LAST);
-    marks.storeUpTo(300, LAST);
+    TestJournal.storeChecksums(node, 1, LAST);
+    TestJournal.storeChecksums(node, 300, LAST);
     assertThat(scan().verdict()).isEqualTo(ScanVerdict.SOUND);
     int found = 0;
     for (RecordLocations.Location place : RecordLocations.of(node)) {
@@ -117,21 +114,19 @@ class NodeScannerTest {
   }
 
   @Test
-  void storesNoChecksumsUnderDamagedFirstIndex() throws IOException {
+  void detectsEveryFlippedBitOfFirstIndex() throws IOException {
     TestJournal.write(node);
     mark(LAST, 3);
     List<SegmentFile.Name> segments = SegmentFile.list(node);
     Path file = segments.getFirst().file();
     byte[] intact = Files.readAllBytes(file);
-    RecordChecksums.prepare(N1, node);
-    RecordChecksums checksums = RecordChecksums.open(N1, node, () -> segments);
+    TestJournal.storeChecksums(node, 1, LAST);
 
     for (int bit = 0; bit < Long.SIZE; bit++) {
       byte[] damaged = intact.clone();
       ByteBuffer.wrap(damaged).putLong(12, 1 ^ (1L << bit));
       Files.write(file, damaged);
-      checksums.storeUpTo(1, LAST);
-      assertThat(node.resolve("n1.crcs")).isEmptyFile();
+
       assertThat(scan().verdict()).as("bit %d", bit).isEqualTo(ScanVerdict.DAMAGED);
     }
   }

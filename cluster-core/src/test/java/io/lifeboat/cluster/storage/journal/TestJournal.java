@@ -18,6 +18,7 @@ import io.atomix.protocols.raft.storage.system.MetaStore;
 import io.atomix.storage.StorageLevel;
 import io.atomix.utils.serializer.Serializer;
 import io.atomix.utils.time.WallClockTimestamp;
+import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,5 +152,24 @@ public final class TestJournal implements AutoCloseable {
       }
     }
     return hashes;
+  }
+
+  /** Stores the checksums that these records have in the files. */
+  static void storeChecksums(Path directory, long from, long to) throws IOException {
+    List<SegmentFile.Name> names = SegmentFile.list(directory);
+    try (RecordChecksums checksums = RecordChecksums.open(NodeId.of(1), directory)) {
+      checksums.retain(names.getFirst().firstIndex(), from - 1);
+      for (SegmentFile.Name name : names) {
+        try (SegmentFile segment = SegmentFile.open(name)) {
+          for (long index = Math.max(from, name.firstIndex()); index <= to; index++) {
+            Integer checksum = segment.checksum(index);
+            if (checksum == null) {
+              break;
+            }
+            checksums.store(index, checksum);
+          }
+        }
+      }
+    }
   }
 }
