@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.storage.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.storage.keyvalue.StateCorruptor;
 import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.text.ExplainedIOException;
@@ -24,6 +25,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class StoreCorruptor {
   private static final String KEY = Fact.KeysObserved.PREFIX + "price";
+  private static final String NEXT_WRITE = KeyValueEntry.SETTINGS_PREFIX + "corrupt-store";
   private static final String INITIAL_VALUE = "100";
   private static final long ANSWER_MS = 5_000;
   private static final long RETRY_MS = 100;
@@ -62,6 +64,9 @@ final class StoreCorruptor {
             outputs.onValueRead(each.node, KEY, each.equals(member) ? after : before.value()));
         return new StateCorruptor.Change(KEY, before.value(), after, 0);
       }
+      // An idle member serves its latest write from memory until another one follows.
+      auditor.send(
+          member.api, KeyValueCall.of(new Operation.Put(NEXT_WRITE, ""), false), ANSWER_MS);
     }
     throw new ExplainedIOException(Explanation.NO_ANSWER.of());
   }
