@@ -42,7 +42,8 @@ class ClientScenariosTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"client-with-minority.json", "slow-client-has-no-leader.json"})
+  @ValueSource(
+      strings = {"client-with-minority.json", "slow-client-has-no-leader.json", "stale-age.json"})
   void holdsOnDefaultEngine(String file) {
     assertHolds(EngineKind.ATOMIX, file);
   }

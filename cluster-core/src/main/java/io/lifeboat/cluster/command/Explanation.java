@@ -531,6 +531,7 @@ public enum Explanation implements Template {
   READ_VALUE("{0} (index {1#})"),
   READ_NOTHING("no value"),
   SEARCH_TOO_LONG("keys of more than {0#} characters are not listed; read such a key instead"),
+  FROM_WRONG_REPLICA("{0?} from the replica of {1}, which is known to be wrong"),
   MAY_BE_BEHIND("{0?}, as {1} has it; may be behind"),
   NO_LEADER_REACHED("no leader could be reached; nothing was sent"),
   WRITES_REFUSED("the gateway refuses writes"),
@@ -540,6 +541,7 @@ public enum Explanation implements Template {
   BECAUSE_OF_POLICY("the policy decides so"),
   BECAUSE_OF_LEVEL("an operator chose this service level"),
   BECAUSE_OF_SWITCH("an operator turned a switch"),
+  BECAUSE_OF_LOADING("the switches, the service level or the policy are still being loaded"),
   BECAUSE_OF_QUORUM("without a quorum nothing can be committed"),
   WRITE_TOO_LARGE(
       "the key and the value do not fit into one log entry, which holds 64 KiB or half a segment,"
@@ -580,6 +582,7 @@ public enum Explanation implements Template {
   NOT_REPLICATED("without a quorum it cannot be replicated"),
   NOT_REPLICATED_USE_LOCAL(
       "without a quorum it cannot be replicated; the local kill switch can be turned"),
+  LOCAL_SETTING_NOT_KEPT("it applies, but a restart would undo it until the quorum returns: {0?}"),
   LEVEL_WITHOUT_POLICY("no policy decides at this tolerance level; medium has one");
 
   private final String english;

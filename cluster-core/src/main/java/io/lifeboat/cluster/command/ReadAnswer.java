@@ -11,13 +11,25 @@ import org.jspecify.annotations.Nullable;
  * @param index the log index of the write that set the value, or 0
  * @param replica the node that answered from its own, possibly stale state; null for a linearizable
  *     read
+ * @param isWrong whether that replica is known to be wrong; it answers only if it is asked by name
  */
-public record ReadAnswer(@Nullable String value, long index, @Nullable NodeId replica) {
+public record ReadAnswer(
+    @Nullable String value, long index, @Nullable NodeId replica, boolean isWrong) {
+  public ReadAnswer(@Nullable String value, long index, @Nullable NodeId replica) {
+    this(value, index, replica, false);
+  }
+
   /** The explanation for an outcome. */
   public Phrase toPhrase() {
     Phrase held =
         value == null ? Explanation.READ_NOTHING.of() : Explanation.READ_VALUE.of(value, index);
-    return replica == null ? held : Explanation.MAY_BE_BEHIND.of(held, replica);
+    Explanation origin = isWrong ? Explanation.FROM_WRONG_REPLICA : Explanation.MAY_BE_BEHIND;
+    return replica == null ? held : origin.of(held, replica);
+  }
+
+  /** The same answer without the verdict on its replica. */
+  public ReadAnswer withoutVerdict() {
+    return new ReadAnswer(value, index, replica);
   }
 
   /** The English text of {@link #toPhrase}. */
@@ -31,17 +43,18 @@ public record ReadAnswer(@Nullable String value, long index, @Nullable NodeId re
       return null;
     }
     Phrase phrase = outcome.explanation();
-    return phrase.is(Explanation.MAY_BE_BEHIND)
+    boolean isWrong = phrase.is(Explanation.FROM_WRONG_REPLICA);
+    return (isWrong || phrase.is(Explanation.MAY_BE_BEHIND))
             && phrase.arguments().getFirst() instanceof Phrase held
-        ? of(held, new NodeId(phrase.arguments().get(1).toString()))
-        : of(phrase, null);
+        ? of(held, new NodeId(phrase.arguments().get(1).toString()), isWrong)
+        : of(phrase, null, false);
   }
 
-  private static @Nullable ReadAnswer of(Phrase held, @Nullable NodeId replica) {
+  private static @Nullable ReadAnswer of(Phrase held, @Nullable NodeId replica, boolean isWrong) {
     if (held.is(Explanation.READ_VALUE)) {
       return new ReadAnswer(
-          held.arguments().get(0).toString(), (Long) held.arguments().get(1), replica);
+          held.arguments().get(0).toString(), (Long) held.arguments().get(1), replica, isWrong);
     }
-    return held.is(Explanation.READ_NOTHING) ? new ReadAnswer(null, 0, replica) : null;
+    return held.is(Explanation.READ_NOTHING) ? new ReadAnswer(null, 0, replica, isWrong) : null;
   }
 }

@@ -1,8 +1,10 @@
 package io.lifeboat.cluster.degradation;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import java.util.Set;
@@ -58,6 +60,22 @@ public record GatewayRules(
       case STALE_READ, SHED -> health.queueDepth() > 0;
       case FULL, READ_ONLY -> false;
     };
+  }
+
+  /** Makes the requests of these kinds wait that would be served, because settings are missing. */
+  public GatewayRules holding(Set<RequestKind> kinds) {
+    Decision wait = new Decision(Treatment.QUEUED, TreatmentCause.LOADING);
+    Set<RequestClass> held =
+        RequestClass.values().stream()
+            .filter(request -> kinds.contains(request.kind()))
+            .filter(request -> ServiceLevels.isServed(admissionDecision(request).treatment()))
+            .collect(Collectors.toSet());
+    return new GatewayRules(
+        new DecisionTable(
+            Maps.transformEntries(
+                table.decisions(), (request, own) -> held.contains(request) ? wait : own)),
+        Sets.difference(yielding, held),
+        forcedStale);
   }
 
   /** The decision for an arriving request. A class that yields is admitted first. */

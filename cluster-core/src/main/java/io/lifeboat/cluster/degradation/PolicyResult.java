@@ -34,6 +34,17 @@ public record PolicyResult(PolicyTable table, PolicyTable withoutLoad) {
     }
   }
 
+  /** Whether a script would decide the same if the replicas' data were this much older. */
+  public boolean holdsForOlderData(Policy policy, Health health, long olderByMs) {
+    try {
+      return table.equals(
+          PolicyTable.of(policy, health.withStaleMillis(health.staleMillis() + olderByMs)));
+    } catch (PolicyFaultException e) {
+      LOG.debug("{} has no answer for older data", policy.source().name(), e);
+      return false;
+    }
+  }
+
   /** Asks the built-in rules. */
   public static PolicyResult builtIn(Health health) {
     return new PolicyResult(BuiltInPolicy.table(health), BuiltInPolicy.table(withoutLoad(health)));

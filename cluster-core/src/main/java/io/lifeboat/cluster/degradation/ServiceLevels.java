@@ -93,7 +93,7 @@ public final class ServiceLevels {
   }
 
   /** Whether the request is served, now or later. */
-  private static boolean isServed(Treatment treatment) {
+  static boolean isServed(Treatment treatment) {
     return switch (treatment) {
       case FULL, STALE_READ, QUEUED -> true;
       case READ_ONLY, SHED -> false;

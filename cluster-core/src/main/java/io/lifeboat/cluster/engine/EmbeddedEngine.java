@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fault.FaultCapability;
 import io.lifeboat.cluster.fault.Faults;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.MessageClassifier;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** An engine whose nodes are objects in a process of Lifeboat, and use its network. */
 public non-sealed interface EmbeddedEngine extends Engine {
@@ -38,8 +40,10 @@ public non-sealed interface EmbeddedEngine extends Engine {
    * Connects a client.
    *
    * @param attemptTimeoutMs the time after which an unanswered attempt is repeated
+   * @param barred the nodes that must not answer clients; called for each request
    */
-  EngineClient connect(ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs);
+  EngineClient connect(
+      ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs, Supplier<NodeSet> barred);
 
   /** Opens a node whose files have been checked and prepared. It blocks. */
   NodeProcess open(NodeSetup setup) throws IOException;

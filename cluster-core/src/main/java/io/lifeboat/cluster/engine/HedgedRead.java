@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * A read that any replica may answer. The next one is asked when one fails or is slow, and the
@@ -35,13 +36,26 @@ public final class HedgedRead {
     this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
   }
 
-  /** Asks the replicas in this order. The time limit is for all of them together. */
+  /**
+   * Asks the replicas in this order. The time limit is for all of them together.
+   *
+   * @param isBarred such a replica is not asked, and its answer is dropped if it was asked before
+   */
   public static CompletableFuture<OperationResult> from(
-      List<NodeId> replicas, long timeoutMs, Attempt attempt) {
+      List<NodeId> candidates, Predicate<NodeId> isBarred, long timeoutMs, Attempt attempt) {
+    List<NodeId> replicas = candidates.stream().filter(isBarred.negate()).toList();
     if (replicas.isEmpty()) {
       return CompletableFuture.completedFuture(new OperationResult.Fail(Reason.NO_SOUND_REPLICA));
     }
-    HedgedRead read = new HedgedRead(replicas, timeoutMs, attempt);
+    HedgedRead read =
+        new HedgedRead(
+            replicas,
+            timeoutMs,
+            (node, leftMs) ->
+                attempt
+                    .ask(node, leftMs)
+                    .thenApply(answer ->
+                        isBarred.test(node) ? new OperationResult.Fail(Reason.DAMAGED) : answer));
     read.ask(0);
     return read.result;
   }

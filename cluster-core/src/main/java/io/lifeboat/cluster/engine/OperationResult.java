@@ -22,8 +22,13 @@ public sealed interface OperationResult {
    * One replica answered a read. It may be behind.
    *
    * @param entry the value on that replica; null for an absent key
+   * @param ageMs how long ago the replica was last known to be current; 0 if that was not measured
    */
-  record Stale(@Nullable Versioned entry, NodeId node) implements OperationResult {}
+  record Stale(@Nullable Versioned entry, NodeId node, long ageMs) implements OperationResult {
+    public Stale(@Nullable Versioned entry, NodeId node) {
+      this(entry, node, 0);
+    }
+  }
 
   /**
    * The operation certainly had no effect.
@@ -65,7 +70,7 @@ public sealed interface OperationResult {
     QUEUED_TOO_LONG,
     /** Most recent requests failed, so the circuit breaker is open until probes succeed. */
     BREAKER_OPEN,
-    /** No running replica that is known to be intact could answer a stale read. */
+    /** Each replica that could answer is damaged, or older than the policy allows. */
     NO_SOUND_REPLICA,
     /** Too many operations were waiting. */
     OVERLOADED,

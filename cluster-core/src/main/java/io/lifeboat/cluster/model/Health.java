@@ -51,4 +51,22 @@ public record Health(
         level,
         levelAgeMillis);
   }
+
+  public Health withStaleMillis(long millis) {
+    return new Health(
+        hasQuorum,
+        leaderKnown,
+        quorumMargin,
+        commitLag,
+        applyLag,
+        queueDepth,
+        checksumOk,
+        p99Millis,
+        errorRate,
+        samples,
+        millis,
+        diskFreeRatio,
+        level,
+        levelAgeMillis);
+  }
 }

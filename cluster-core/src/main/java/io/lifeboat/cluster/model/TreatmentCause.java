@@ -10,5 +10,7 @@ public enum TreatmentCause {
   /** Without a quorum no write can be committed. */
   NO_QUORUM,
   /** Requests that an operator needs are always served. */
-  ADMIN
+  ADMIN,
+  /** The stored switches, level or policy do not decide yet. */
+  LOADING
 }

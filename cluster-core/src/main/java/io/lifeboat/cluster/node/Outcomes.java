@@ -46,8 +46,8 @@ public final class Outcomes {
   /** Converts the result of a client operation. */
   public static Outcome of(OperationResult result) {
     return switch (result) {
-      case OperationResult.Ok ok -> new Outcome.Ok(describe(ok.entry(), null));
-      case OperationResult.Stale stale -> new Outcome.Ok(describe(stale.entry(), stale.node()));
+      case OperationResult.Ok ok -> ofRead(ok.entry(), null, false);
+      case OperationResult.Stale stale -> ofRead(stale.entry(), stale.node(), false);
       case OperationResult.Fail fail ->
           new Outcome.Fail(
               toFailReason(fail.reason()),
@@ -57,10 +57,14 @@ public final class Outcomes {
     };
   }
 
-  private static Phrase describe(@Nullable Versioned entry, @Nullable NodeId replica) {
-    return entry == null
-        ? new ReadAnswer(null, 0, replica).toPhrase()
-        : new ReadAnswer(entry.value(), entry.version(), replica).toPhrase();
+  /** See {@link ReadAnswer}. */
+  public static Outcome ofRead(
+      @Nullable Versioned entry, @Nullable NodeId replica, boolean isWrong) {
+    ReadAnswer answer =
+        entry == null
+            ? new ReadAnswer(null, 0, replica, isWrong)
+            : new ReadAnswer(entry.value(), entry.version(), replica, isWrong);
+    return new Outcome.Ok(answer.toPhrase());
   }
 
   private static FailReason toFailReason(OperationResult.Reason reason) {
@@ -88,7 +92,10 @@ public final class Outcomes {
           because == null
               ? Explanation.REQUESTS_REFUSED.of()
               : Explanation.REQUESTS_REFUSED_BECAUSE.of(because);
-      case QUEUED_TOO_LONG, EXPIRED -> Explanation.QUEUED_TOO_LONG.of();
+      case QUEUED_TOO_LONG, EXPIRED ->
+          cause == TreatmentCause.LOADING
+              ? Explanation.REQUESTS_REFUSED_BECAUSE.of(Explanation.BECAUSE_OF_LOADING.of())
+              : Explanation.QUEUED_TOO_LONG.of();
       case BREAKER_OPEN -> Explanation.BREAKER_OPEN.of();
       case NO_SOUND_REPLICA -> Explanation.NO_SOUND_REPLICA.of();
       case OVERLOADED -> Explanation.TOO_MANY_OPERATIONS.of();
@@ -106,6 +113,7 @@ public final class Outcomes {
       case LEVEL -> Explanation.BECAUSE_OF_LEVEL.of();
       case SWITCH -> Explanation.BECAUSE_OF_SWITCH.of();
       case NO_QUORUM -> Explanation.BECAUSE_OF_QUORUM.of();
+      case LOADING -> Explanation.BECAUSE_OF_LOADING.of();
       case ADMIN -> null;
       case null -> null;
     };

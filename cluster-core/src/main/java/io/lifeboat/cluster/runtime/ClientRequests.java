@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
 import io.lifeboat.cluster.degradation.gateway.Gateway;
+import io.lifeboat.cluster.detection.replicas.WrongReplicas;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
@@ -33,6 +34,7 @@ record ClientRequests(
     WriteLedger writes,
     ValueSampler values,
     ScriptedKeys scripted,
+    WrongReplicas wrong,
     String loadPrefix) {
   private static final long CONFIRMATION_MS = 1_000;
 
@@ -45,7 +47,7 @@ record ClientRequests(
     return submitAsOperator(id, new Operation.Get(key), priority).thenApply(Outcomes::of);
   }
 
-  /** Reads from one replica, which may be behind. */
+  /** Reads from one replica, which may be behind or wrong. */
   CompletableFuture<Outcome> readLocally(NodeId node, String key) {
     values.onUsedByHand(key);
     return client
@@ -53,7 +55,10 @@ record ClientRequests(
             context.nodeHandle(node).node(),
             new Operation.Get(key),
             ClusterNetwork.CLIENT_TIMEOUT_MS)
-        .thenApply(Outcomes::of);
+        .thenApply(result ->
+            result instanceof OperationResult.Stale stale
+                ? Outcomes.ofRead(stale.entry(), node, wrong.contains(node))
+                : Outcomes.of(result));
   }
 
   CompletableFuture<Outcome> write(

@@ -19,6 +19,7 @@ import io.lifeboat.cluster.detection.replicas.DigestBarrier;
 import io.lifeboat.cluster.detection.replicas.HashComparison;
 import io.lifeboat.cluster.detection.replicas.ReplicaArbiter;
 import io.lifeboat.cluster.detection.replicas.ReplicaComparison;
+import io.lifeboat.cluster.detection.replicas.WrongReplicas;
 import io.lifeboat.cluster.engine.EmbeddedEngine;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.EngineClient;
@@ -95,7 +96,9 @@ final class ClusterComponents {
   final NodeFactory nodes;
   final SecurityPolicy security;
   final DiskSpaceMonitor disks;
+
   final BackgroundScanner scans;
+  final WrongReplicas wrong;
   final ReplicaComparison comparison;
   final StateCopyGuard states;
   final RepairService repairs;
@@ -128,15 +131,23 @@ final class ClusterComponents {
     this.network = LocalNodeFactory.createNetwork(config, tcp, threads.network, facts);
     members.stream().filter(node -> !tcp.has(node)).forEach(network::reserve);
     this.context = new ClusterContext(config, facts, data, tcp, network, threads.conductor);
+    ReplicaArbiter arbiter = new ReplicaArbiter();
+    copiedIndices.forEach(arbiter::onStateCopied);
+    this.wrong = new WrongReplicas(context, arbiter, switchesOn::contains);
     Program program =
         context.engine instanceof ExternalEngine engine ? prepare(engine, members) : null;
     this.client =
         program == null
-            ? ((EmbeddedEngine) context.engine).connect(network, tcp, ATTEMPT_TIMEOUT_MS)
+            ? ((EmbeddedEngine) context.engine)
+                .connect(network, tcp, ATTEMPT_TIMEOUT_MS, wrong::barred)
             : program.cluster.client();
     StaleReader replicas =
         new StaleReader(
-            context::replicas, client::localRead, this::isKnownDamaged, network::isLinkedToClient);
+            context::replicas,
+            client::localRead,
+            node -> wrong.contains(node) || isKnownDamaged(node),
+            network::isLinkedToClient,
+            facts::nowMicros);
     QuotaLimit quota =
         program == null
             ? new QuotaLimit(client::submit, context.quota, new UsageMeter(context)::measure)
@@ -163,7 +174,7 @@ final class ClusterComponents {
     OutsideWrites outsideWrites = new OutsideWrites();
     ClientRequests clients =
         new ClientRequests(
-            context, gateway, client, operations, writes, values, scripted, loadPrefix);
+            context, gateway, client, operations, writes, values, scripted, wrong, loadPrefix);
     this.outside = new OutsideClients(clients, outsideWrites, config.access().role());
     this.workload =
         new WorkloadGenerator(
@@ -185,7 +196,8 @@ final class ClusterComponents {
     ScanFindings findings = new ScanFindings(context, copies);
     this.idleMode =
         new IdleMode(facts::nowMicros, () -> context.leader().isPresent(), this::isHealthy);
-    LeaderChanges leaders = new LeaderChanges(context, client, gateway, workload, idleMode);
+    LeaderChanges leaders =
+        new LeaderChanges(context, client, gateway, workload, idleMode, this::awaitsSettings);
     this.security = new SecurityPolicy(context);
     StartCheck check = new StartCheck(context, findings, switchesOn::contains);
     if (program != null) {
@@ -204,9 +216,9 @@ final class ClusterComponents {
     this.processes = new NodeProcesses(context, faults, nodes, security, digests::forget);
     RollingRestart rollingRestart = new RollingRestart(context, processes);
     this.membership = new MembershipChanges(context, processes, faults::onEndpointAdded);
+
     this.scans = new BackgroundScanner(context, findings, switchesOn::contains);
-    ReplicaArbiter arbiter = new ReplicaArbiter();
-    copiedIndices.forEach(arbiter::onStateCopied);
+
     DigestBarrier digestBarrier =
         new DigestBarrier(context, client::submit, arbiter, threads.copies);
     this.comparison =
@@ -226,6 +238,7 @@ final class ClusterComponents {
             scans,
             findings,
             arbiter,
+            wrong,
             states,
             switchesOn::contains);
     context.facts.observe(repairs::onFact);
@@ -237,7 +250,8 @@ final class ClusterComponents {
     this.memory = new MemoryDamageHandler(context, processes, copies, repairs, autoRepair);
 
     ReplicatedSettings settings =
-        new ReplicatedSettings(context::replicas, client::submit, facts::nowMicros, context::run);
+        new ReplicatedSettings(wrong::others, client::submit, facts::nowMicros, context::run);
+    settings.restoreLocalValues(data);
     this.backups =
         new BackupService(
             context,
@@ -252,9 +266,17 @@ final class ClusterComponents {
             context,
             gateway,
             new HealthGauge(
-                context, gateway, node -> isKnownDamaged(node) || arbiter.isInDoubt(node)),
+                context,
+                gateway,
+                replicas,
+                node ->
+                    wrong.contains(node)
+                        || isKnownDamaged(node)
+                        || arbiter.isInDoubt(node)
+                        || context.hasDifferentHash(node)),
             new PolicyHost(ScriptEngines::new, () -> facts.nowMicros() / 1_000),
             settings,
+            replicas,
             InstantSource.system());
     idleMode.onChange(() -> workload.setBatched(idleMode.isIdle()));
     this.sampler = new ClusterSampler(context, gateway, faults, digests, writes, quota);
@@ -262,7 +284,8 @@ final class ClusterComponents {
       this.external = null;
     } else {
       program.cluster.setHistoryListener(
-          new HistoryRestarts(context, client, gateway, writes, operations, settings));
+          new HistoryRestarts(context, client, gateway, writes, operations, degradation));
+      context.facts.observe(wrong::onHashFact);
       this.external =
           new ExternalParts(
               program.cluster,
@@ -284,8 +307,7 @@ final class ClusterComponents {
             clientSide,
             program == null ? null : program.cluster);
     QuorumRecovery quorum =
-        new QuorumRecovery(
-            context, processes, client, writes, kept -> onQuorumRecovered(settings, kept));
+        new QuorumRecovery(context, processes, client, writes, this::onQuorumRecovered);
     OperatorCommands operator =
         new OperatorCommands(
             context,
@@ -329,7 +351,8 @@ final class ClusterComponents {
                   network,
                   context.facts,
                   machine,
-                  switchesOn::contains)),
+                  switchesOn::contains,
+                  wrong::barred)),
           machine);
     } catch (IOException e) {
       machine.close();
@@ -339,10 +362,14 @@ final class ClusterComponents {
   }
 
   /** Informs the parts that remember an index, because the survivor's may be lower. */
-  private void onQuorumRecovered(ReplicatedSettings settings, long keptIndex) {
-    settings.onStoreReplaced();
+  private void onQuorumRecovered(long keptIndex) {
+    degradation.onStoreReplaced();
     comparison.onQuorumRecovered();
     backups.onQuorumRecovered(keptIndex);
+  }
+
+  private boolean awaitsSettings() {
+    return degradation.isHolding();
   }
 
   private boolean isHealthy() {

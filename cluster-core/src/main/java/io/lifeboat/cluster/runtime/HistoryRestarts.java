@@ -1,6 +1,6 @@
 package io.lifeboat.cluster.runtime;
 
-import io.lifeboat.cluster.degradation.control.ReplicatedSettings;
+import io.lifeboat.cluster.degradation.control.DegradationController;
 import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.ExternalCluster;
@@ -27,14 +27,14 @@ record HistoryRestarts(
     Gateway gateway,
     WriteLedger writes,
     OperationRecorder operations,
-    ReplicatedSettings settings)
+    DegradationController degradation)
     implements ExternalCluster.HistoryListener {
   @Override
   public void onRestarted() {
     context.forgetLeaders();
     client.abandonSessions();
     gateway.forgetTerm();
-    settings.onStoreReplaced();
+    degradation.onStoreReplaced();
   }
 
   @Override

@@ -12,21 +12,24 @@ import io.lifeboat.cluster.workload.WorkloadGenerator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * Passes on changes of leadership. The load starts when the first leader is ready and the other
- * nodes have started. Thread-safe.
+ * nodes have started, and the stored settings decide. Thread-safe.
  */
 final class LeaderChanges implements LeaderListener {
   private static final long FIRST_READ_TIMEOUT_MS = 5_000;
   private static final long STARTS_LIMIT_MS = 5_000;
+  private static final long SETTINGS_LIMIT_MS = 60_000;
 
   private final ClusterContext context;
   private final EngineClient client;
   private final Gateway gateway;
   private final WorkloadGenerator workload;
   private final IdleMode idleMode;
+  private final BooleanSupplier awaitsSettings;
   private final AtomicBoolean loadStarted = new AtomicBoolean();
   private volatile Consumer<NodeId> onWithheld = node -> {};
 
@@ -35,7 +38,9 @@ final class LeaderChanges implements LeaderListener {
       EngineClient client,
       Gateway gateway,
       WorkloadGenerator workload,
-      IdleMode idleMode) {
+      IdleMode idleMode,
+      BooleanSupplier awaitsSettings) {
+    this.awaitsSettings = awaitsSettings;
     this.context = context;
     this.client = client;
     this.gateway = gateway;
@@ -85,7 +90,11 @@ final class LeaderChanges implements LeaderListener {
     CompletableFuture<Void> started =
         context
             .call(() -> Futures.allOf(context.nodeHandles().stream().map(NodeHandle::started)))
-            .completeOnTimeout(null, STARTS_LIMIT_MS, TimeUnit.MILLISECONDS);
+            .completeOnTimeout(null, STARTS_LIMIT_MS, TimeUnit.MILLISECONDS)
+            .handle((_, _) -> null)
+            .thenCompose(_ ->
+                context.call(() ->
+                    context.waitUntil(() -> !awaitsSettings.getAsBoolean(), SETTINGS_LIMIT_MS)));
     context.whenDone(started, (all, error) -> workload.apply(workload.settings()));
   }
 }

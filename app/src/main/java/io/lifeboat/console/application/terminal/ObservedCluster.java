@@ -3,6 +3,7 @@ package io.lifeboat.console.application.terminal;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.concurrent.ChangeSignal;
 import io.lifeboat.cluster.fact.Fact;
@@ -124,8 +125,15 @@ final class ObservedCluster {
       return state().ledger().hidden() ? new Outcome.Info(Explanation.NO_ANSWER.of()) : returned;
     }
     store.await(state -> state.lastSequence() >= seen.sequence, FACT_LIMIT);
-    // The fact has only the start of a long value, and a success is never redacted.
-    return returned instanceof Outcome.Ok ? returned : seen.outcome;
+    if (!(returned instanceof Outcome.Ok)) {
+      return seen.outcome;
+    }
+    // The fact has only the start of a long value, but it decides whether a verdict may be shown.
+    ReadAnswer whole = ReadAnswer.of(returned);
+    boolean isConcealed = seen.outcome.explanation().is(Explanation.MAY_BE_BEHIND);
+    return whole != null && isConcealed
+        ? new Outcome.Ok(whole.withoutVerdict().toPhrase())
+        : returned;
   }
 
   private synchronized @Nullable Completion completionOf(CommandId id) {

@@ -53,7 +53,9 @@ record OutcomeFormatter(ConsoleState state, Messages messages) {
       case OperatorCommand.ClientRead read -> formatRead(read.key(), answer);
       // Not every engine names the replica in its answer.
       case OperatorCommand.LocalRead read ->
-          formatRead(read.key(), new ReadAnswer(answer.value(), answer.index(), read.node()));
+          formatRead(
+              read.key(),
+              new ReadAnswer(answer.value(), answer.index(), read.node(), answer.isWrong()));
       default -> describe(command, outcome);
     };
   }

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.AccessRole;
+import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.command.KeyLimits;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -25,6 +28,7 @@ import io.lifeboat.console.application.terminal.TerminalReply.Result;
 import io.lifeboat.console.application.terminal.TerminalRequest.Kind;
 import io.lifeboat.console.application.terminal.TerminalService.Restriction;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.trainee.TraineeCluster;
 import io.lifeboat.console.application.training.instructor.InstructorLedExercise;
 import io.lifeboat.console.gui.ScriptedCluster;
@@ -218,5 +222,34 @@ class TerminalServiceTest {
     expect(Result.REFUSED, Kind.STEP, "heal-all");
     exercise.setTraineePaused(true);
     expect(Result.REFUSED, Kind.STEP, "client-write k w");
+  }
+
+  @Test
+  void wrongReplicaIsLabelledOnlyAfterTraineeHasCompared() {
+    Cluster real = new EmbeddedCluster(CONFIG);
+    start(real, new TraineeCluster(real));
+    awaitWrite("123");
+    String drill = BuiltInDrills.load("since-yesterday").text();
+    NodeId wrong = NodeId.of(3);
+    for (Command command :
+        List.of(
+            new LogbookCommand.BeginDrill("since-yesterday", 7, drill),
+            new NemesisCommand.ApplyWrongly(wrong, false, "k"),
+            new OperatorCommand.ClientWrite("k", "123"),
+            new OperatorCommand.CompareReplicas())) {
+      assertThat(real.submit(command, Actor.SCRIPT).outcome().toCompletableFuture().join())
+          .isInstanceOf(Outcome.Ok.class);
+    }
+
+    assertThat(expect(Result.VALUE, Kind.STEP, "local-read n3 k"))
+        .contains("321", "may be stale")
+        .doesNotContain("wrong");
+    assertThat(store.latest().commands().toString()).doesNotContain("known to be wrong");
+
+    expect(Result.DONE, Kind.STEP, "compare");
+
+    assertThat(expect(Result.VALUE, Kind.STEP, "local-read n3 k"))
+        .contains("321", "known to be wrong")
+        .doesNotContain("stale");
   }
 }

@@ -30,12 +30,14 @@ import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestClass;
+import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.Strategy;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
+import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
@@ -67,11 +69,19 @@ public final class DegradationController implements AutoCloseable {
 
   private static final int MAX_WORDS = 200;
 
+  /** Requests wait for a new policy's first answer, so it is collected before the next tick. */
+  private static final long FIRST_ANSWER_POLL_MS = 10;
+
+  /** Every start and every new policy holds requests for a moment, which is not worth an event. */
+  private static final long REPORT_HOLD_AFTER_MICROS = 1_000_000;
+
   private final ClusterContext context;
   private final Gateway gateway;
   private final HealthGauge gauge;
   private final PolicyHost host;
   private final ReplicatedSettings settings;
+  private final StaleReader replicas;
+  private final SettingsLoader loader;
   private final InstantSource clock;
   private final DegradationReporter reporter;
 
@@ -79,6 +89,11 @@ public final class DegradationController implements AutoCloseable {
   private boolean degrades;
   private Hysteresis hysteresis = new Hysteresis(CALM_MS);
   private @Nullable String loading;
+  private int openLoads;
+  private boolean isPolling;
+  private boolean isHolding = true;
+  private long holdingSinceMicros;
+  private Map<String, String> storedLocalValues;
   private long reportedMicros = -HEALTH_MICROS;
   private int ticksWithLeader;
   private boolean isCutOff;
@@ -91,15 +106,36 @@ public final class DegradationController implements AutoCloseable {
       HealthGauge gauge,
       PolicyHost host,
       ReplicatedSettings settings,
+      StaleReader replicas,
       InstantSource clock) {
     this.context = context;
     this.gateway = gateway;
     this.gauge = gauge;
     this.host = host;
     this.settings = settings;
+    this.replicas = replicas;
+    this.loader = new SettingsLoader(context, settings, replicas, this::tick);
+    this.storedLocalValues = settings.localValues();
     this.clock = clock;
     this.reporter = new DegradationReporter(context, settings);
     this.health = gauge.measure(ServiceLevel.NORMAL, 0);
+    gateway.setRules(
+        GatewayRules.strict(Decisions.decideWithoutPolicy(null, Map.of()))
+            .holding(SettingsLoader.Knowledge.NONE.held));
+  }
+
+  /** Call this when the store was replaced by an older one. Callable from any thread. */
+  public void onStoreReplaced() {
+    context.run(() -> {
+      loader.onStoreReplaced();
+      replicas.ages.clear();
+      tick();
+    });
+  }
+
+  /** Whether requests wait until the stored switches, level and policy decide. */
+  public boolean isHolding() {
+    return isHolding;
   }
 
   /** Enables these strategies and disables all others. */
@@ -121,7 +157,8 @@ public final class DegradationController implements AutoCloseable {
 
   /** Whether the service was normal and without errors at the last tick. */
   public boolean isHealthy() {
-    return health.errorRate() == 0
+    return !isHolding
+        && health.errorRate() == 0
         && health.queueDepth() == 0
         && reporter.level() == ServiceLevel.NORMAL;
   }
@@ -131,12 +168,15 @@ public final class DegradationController implements AutoCloseable {
       return;
     }
     settings.refresh();
+    loader.tick();
+    var _ = storeLocalValues();
     health = gauge.measure(reporter.level(), reporter.levelAgeMillis());
     forgetCutOff();
     if (!health.hasQuorum() && (ticksWithLeader > 0 || isCutOff)) {
       ticksWithLeader = SETTLING; // This is a fault, and no longer the cluster's start.
     }
-    if (context.leader().isPresent()) {
+    // A local value of the last run must not replace a later one that is still unread.
+    if (context.leader().isPresent() && loader.knowledge() == SettingsLoader.Knowledge.CONFIRMED) {
       settings.reconcile();
     }
     syncPolicy();
@@ -149,7 +189,10 @@ public final class DegradationController implements AutoCloseable {
     Function<RequestClass, DecisionBasis> bases = request -> DecisionBasis.ofNewRules(health);
     PolicyTable steady = BuiltInPolicy.fullServiceTable();
     if (degrades) {
-      PolicyHost.Tick given = host.tick(health);
+      PolicyHost.Tick given = host.tick(health, gauge.freshness());
+      boolean isOverridden =
+          level != null || positions.get(DegradeSwitch.STALE_READS) == SwitchPosition.FORCED_ON;
+      replicas.acceptCurrentSince(isOverridden ? 0 : given.acceptedSinceMicros());
       publishPolicyChange(given.news());
       if (ticksWithLeader < SETTLING) {
         ticksWithLeader += health.leaderKnown() ? 1 : 0;
@@ -176,14 +219,62 @@ public final class DegradationController implements AutoCloseable {
         context.publish(new Fact.HealthMeasured(health), null);
       }
     } else {
+      replicas.acceptCurrentSince(0);
       byPolicy = Decisions.decideWithoutPolicy(null, Map.of());
       rules = GatewayRules.strict(Decisions.decideWithoutPolicy(level, positions));
     }
-    gateway.setRules(rules);
-    if (isStartupComplete()) {
+    GatewayRules applied = holdWhileLoading(rules);
+    gateway.setRules(applied);
+    boolean reportsHold = context.facts.nowMicros() - holdingSinceMicros > REPORT_HOLD_AFTER_MICROS;
+    if (reportsHold || isStartupComplete()) {
       DecisionBasis basis =
           reporter.findChangedClass(steady, rules.table()).map(bases).orElse(null);
-      reporter.publish(byPolicy, rules.table(), health, basis, now);
+      DecisionTable shown = (reportsHold ? applied : rules).table();
+      reporter.publish(byPolicy, rules.table(), shown, health, basis, now);
+    }
+  }
+
+  /** No request is admitted by rules that only stand in for the stored ones. */
+  private GatewayRules holdWhileLoading(GatewayRules rules) {
+    boolean awaitsAnswer = degrades && host.awaitsFirstAnswer();
+    Set<RequestKind> held =
+        (awaitsAnswer || (degrades && openLoads > 0)
+                ? SettingsLoader.Knowledge.NONE
+                : loader.knowledge())
+            .held;
+    isHolding = !held.isEmpty();
+    if (!isHolding || !context.hasReadyLeader()) {
+      holdingSinceMicros = context.facts.nowMicros();
+    }
+    if (awaitsAnswer && !isPolling) {
+      isPolling = true;
+      context.schedule(FIRST_ANSWER_POLL_MS, this::pollFirstAnswer);
+    }
+    return isHolding ? rules.holding(held) : rules;
+  }
+
+  private void pollFirstAnswer() {
+    if (host.isDeciding() && host.awaitsFirstAnswer()) {
+      context.schedule(FIRST_ANSWER_POLL_MS, this::pollFirstAnswer);
+    } else {
+      isPolling = false;
+      tick();
+    }
+  }
+
+  /** Keeps the changes that the cluster could not store. Returns the error, or null. */
+  private @Nullable IOException storeLocalValues() {
+    Map<String, String> values = settings.localValues();
+    if (context.config.dataDirectory() == null || values.equals(storedLocalValues)) {
+      return null;
+    }
+    try {
+      context.data.storeLocalSettings(values);
+      storedLocalValues = values;
+      return null;
+    } catch (IOException e) {
+      LOG.debug("The local settings are stored at the next tick", e);
+      return e;
     }
   }
 
@@ -211,8 +302,8 @@ public final class DegradationController implements AutoCloseable {
 
   /** Whether startup is over. A missing quorum is not reported while the cluster first starts. */
   private boolean isStartupComplete() {
-    return !degrades
-        || ticksWithLeader >= SETTLING
+    boolean isKnown = loader.knowledge() != SettingsLoader.Knowledge.NONE;
+    return (isKnown && (!degrades || ticksWithLeader >= SETTLING))
         || reporter.hasCause()
         || context.facts.nowMicros() > UP_AFTER_MICROS;
   }
@@ -245,9 +336,14 @@ public final class DegradationController implements AutoCloseable {
 
   private void loadPolicy(PolicySource source, @Nullable String by, long sinceMillis) {
     loading = source.sha256();
+    openLoads++;
     host.load(source)
         .whenComplete((policy, error) -> {
-          boolean open = context.run(() -> onPolicyLoaded(source, policy, error, by, sinceMillis));
+          boolean open =
+              context.run(() -> {
+                openLoads--;
+                onPolicyLoaded(source, policy, error, by, sinceMillis);
+              });
           if (!open && error == null) {
             policy.close();
           }
@@ -265,6 +361,7 @@ public final class DegradationController implements AutoCloseable {
         policy.close();
       } else {
         installPolicy(policy, by, sinceMillis, null);
+        tick();
       }
     } else if (error instanceof RejectedExecutionException) {
       LOG.debug("The policy {} is loaded later: too much waits", source.name(), error);
@@ -356,9 +453,13 @@ public final class DegradationController implements AutoCloseable {
       CommandId id, Setting<T> setting, T value, boolean local) {
     if (local) {
       setting.setLocally(value);
+      IOException notKept = storeLocalValues();
       reporter.setCause(id);
       tick();
-      return Outcomes.ok();
+      return notKept == null
+          ? Outcomes.ok()
+          : CompletableFuture.completedFuture(
+              new Outcome.Ok(Explanation.LOCAL_SETTING_NOT_KEPT.of(Phrase.of(notKept))));
     }
     if (!gauge.hasQuorum()) {
       return Outcomes.fail(FailReason.NO_LEADER, Explanation.NOT_REPLICATED_USE_LOCAL);

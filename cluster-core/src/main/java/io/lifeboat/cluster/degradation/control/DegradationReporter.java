@@ -83,19 +83,22 @@ final class DegradationReporter {
 
   /**
    * @param byPolicy the table without the choices of operators
+   * @param applied the same as {@code next}, unless requests wait for settings, which is neither a
+   *     switch nor a level
    */
   void publish(
       DecisionTable byPolicy,
       DecisionTable next,
+      DecisionTable applied,
       Health health,
       @Nullable DecisionBasis basis,
       long nowMillis) {
     publishSwitches(byPolicy, next, nowMillis);
-    if (!next.equals(table)) {
-      table = next;
+    if (!applied.equals(table)) {
+      table = applied;
       context.publish(
           new Fact.TreatmentsChanged(
-              next.decisions().entrySet().stream()
+              applied.decisions().entrySet().stream()
                   .map(each ->
                       new ClassTreatment(
                           each.getKey().kind(),

@@ -2,7 +2,6 @@ package io.lifeboat.cluster.degradation.control;
 
 import io.lifeboat.cluster.degradation.QueuePeak;
 import io.lifeboat.cluster.degradation.gateway.Gateway;
-import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
@@ -28,14 +27,18 @@ public final class HealthGauge {
 
   private final ClusterContext context;
   private final Gateway gateway;
+  private final StaleReader replicas;
   private final Predicate<NodeId> isInDoubt;
   private final QueuePeak queue = new QueuePeak();
+  private StaleReader.Freshness freshness = new StaleReader.Freshness(0, 0);
   private double diskFree = 1;
   private long diskLookedMicros = -DISK_EVERY_MICROS;
   private Gateway.RecentResults recent = new Gateway.RecentResults(0, 0, 0);
   private long recentLookedMicros = -RECENT_EVERY_MICROS;
 
-  public HealthGauge(ClusterContext context, Gateway gateway, Predicate<NodeId> isInDoubt) {
+  public HealthGauge(
+      ClusterContext context, Gateway gateway, StaleReader replicas, Predicate<NodeId> isInDoubt) {
+    this.replicas = replicas;
     this.context = context;
     this.gateway = gateway;
     this.isInDoubt = isInDoubt;
@@ -56,9 +59,10 @@ public final class HealthGauge {
         topology.marginForClient(
             leader == null ? null : leader.node(), context.network::isLinkedToClient);
     boolean leaderKnown = leader != null && context.network.isLinkedToClient(leader.node());
-    if (leaderKnown) {
-      gateway.confirmLeader();
+    if (leaderKnown && context.hasReadyLeader()) {
+      replicas.ages.sample(context.replicas(), now);
     }
+    freshness = replicas.freshness();
     return new Health(
         margin >= 0,
         leaderKnown,
@@ -66,14 +70,19 @@ public final class HealthGauge {
         leader == null ? 0 : commitLag(leader),
         applyLag(running),
         queue.next(gateway.queueDepth(), leaderKnown, now),
-        running.stream().noneMatch(this::isCorrupted),
+        running.stream().map(NodeHandle::node).noneMatch(isInDoubt),
         recent.p99Millis(),
         recent.errorRate(),
         recent.samples(),
-        leaderKnown ? 0 : gateway.staleMs(),
+        (now - freshness.newestMicros()) / 1_000,
         diskFree,
         level,
         levelAgeMillis);
+  }
+
+  /** That of the last measurement. */
+  StaleReader.Freshness freshness() {
+    return freshness;
   }
 
   /** Whether the clients reach a quorum now, which may be news since the last measurement. */
@@ -96,13 +105,6 @@ public final class HealthGauge {
         LOG.warn("How full the disk is cannot be told", e);
       }
     }
-  }
-
-  private boolean isCorrupted(NodeHandle handle) {
-    NodeProcess process = handle.process();
-    return isInDoubt.test(handle.node())
-        || context.hasDifferentHash(handle.node())
-        || (process != null && process.probe().isCorrupted());
   }
 
   private static long commitLag(NodeHandle leader) {

@@ -44,6 +44,9 @@ public final class PolicyHost implements AutoCloseable {
    */
   static final long MAX_TICK_MS = 200;
 
+  /** The first answer may take longer, because requests wait for it and not for a fallback. */
+  static final long FIRST_ANSWER_MS = 10_000;
+
   private static final int WAITING = 16;
 
   private final Supplier<PolicyEngine> engines;
@@ -63,6 +66,10 @@ public final class PolicyHost implements AutoCloseable {
   private @Nullable Answer lastGood;
   private @Nullable DecidingInputs lastBuiltIn;
   private long goodMillis;
+
+  /** Since when the policy's first answer is awaited; null once it has answered or failed. */
+  private @Nullable Long awaitedMillis;
+
   private @Nullable PolicyFault fault;
   private long faultMillis;
   private @Nullable PolicyConsequence reportedConsequence;
@@ -70,14 +77,19 @@ public final class PolicyHost implements AutoCloseable {
   /** A table, or the reason why there is none. */
   private record Evaluation(Policy by, @Nullable Answer table, @Nullable PolicyFault fault) {}
 
-  private record Answer(PolicyResult result, DecidingInputs inputs) {}
+  private record Answer(PolicyResult result, DecidingInputs inputs, long acceptedSinceMicros) {}
 
   /**
    * The result of a tick.
    *
    * @param news a change of the policy's state since the previous tick; null when there is none
+   * @param acceptedSinceMicros the answer holds for the replicas that have been current since then
    */
-  record Tick(PolicyResult answer, DecidingInputs inputs, @Nullable StateChange news) {}
+  record Tick(
+      PolicyResult answer,
+      DecidingInputs inputs,
+      @Nullable StateChange news,
+      long acceptedSinceMicros) {}
 
   /**
    * A change of the policy's state.
@@ -151,6 +163,7 @@ public final class PolicyHost implements AutoCloseable {
     asking = null;
     lastGood = null;
     lastBuiltIn = null;
+    awaitedMillis = policy == null ? null : runningMillis;
   }
 
   /** Activates a loaded policy. */
@@ -162,6 +175,7 @@ public final class PolicyHost implements AutoCloseable {
     reportedConsequence = null;
     // The silence of the previous policy does not count against this one.
     askedMillis = runningMillis;
+    awaitedMillis = runningMillis;
     if (before != null) {
       dispose(before);
     }
@@ -189,15 +203,22 @@ public final class PolicyHost implements AutoCloseable {
   }
 
   /** The current table. Also requests the next one. Never waits. */
-  Tick tick(Health health) {
+  Tick tick(Health health, StaleReader.Freshness replicas) {
     long now = advanceClock();
     collectResult(now);
     Answer good = now - goodMillis <= GOOD_FOR_MS ? lastGood : null;
-    startEvaluation(health, now, good == null ? null : good.inputs);
+    awaitedMillis = good == null && fault == null ? awaitedMillis : null;
+    startEvaluation(health, replicas, now, good == null ? null : good.inputs);
     Answer answer = good == null ? askBuiltIn(health) : good;
     lastBuiltIn = good == null ? answer.inputs : null;
     faultMillis = fault == null ? faultMillis : now;
-    return new Tick(answer.result, answer.inputs, stateChange(good != null, now));
+    return new Tick(
+        answer.result, answer.inputs, stateChange(good != null, now), answer.acceptedSinceMicros);
+  }
+
+  /** Whether the last tick returned the built-in rules only because the policy is new. */
+  boolean awaitsFirstAnswer() {
+    return awaitedMillis != null;
   }
 
   /** Whether a working policy has yet to answer for a cluster without a quorum. */
@@ -210,7 +231,7 @@ public final class PolicyHost implements AutoCloseable {
   private Answer askBuiltIn(Health health) {
     PolicyResult result = PolicyResult.builtIn(health);
     return new Answer(
-        result, DecidingInputs.of(BuiltInPolicy::table, health, result.table(), lastBuiltIn));
+        result, DecidingInputs.of(BuiltInPolicy::table, health, result.table(), lastBuiltIn), 0);
   }
 
   private long advanceClock() {
@@ -233,7 +254,11 @@ public final class PolicyHost implements AutoCloseable {
     }
     if (!answer.isDone()) {
       Policy silent = policy;
-      if (silent != null && fault == null && now - askedMillis > GOOD_FOR_MS) {
+      boolean isLate =
+          awaitedMillis == null
+              ? now - askedMillis > GOOD_FOR_MS
+              : now - awaitedMillis > FIRST_ANSWER_MS;
+      if (silent != null && fault == null && isLate) {
         fault =
             PolicyFault.of(
                 silent.source(), 0, PolicyFault.Kind.TIME, "no table in " + GOOD_FOR_MS + " ms");
@@ -252,13 +277,14 @@ public final class PolicyHost implements AutoCloseable {
     }
   }
 
-  private void startEvaluation(Health health, long now, @Nullable DecidingInputs last) {
+  private void startEvaluation(
+      Health health, StaleReader.Freshness replicas, long now, @Nullable DecidingInputs last) {
     Policy by = policy;
     if (by != null && asking == null && !closed) {
       askedMillis = now;
       try {
         asking =
-            CompletableFuture.supplyAsync(() -> evaluate(by, health, last), thread)
+            CompletableFuture.supplyAsync(() -> evaluate(by, health, replicas, last), thread)
                 .exceptionally(error -> engineFailure(by, error));
       } catch (RejectedExecutionException e) {
         LOG.debug("{} is not asked: too much waits, or the end has come", by.source().name(), e);
@@ -266,12 +292,18 @@ public final class PolicyHost implements AutoCloseable {
     }
   }
 
-  private static Evaluation evaluate(Policy by, Health health, @Nullable DecidingInputs last) {
+  private static Evaluation evaluate(
+      Policy by, Health health, StaleReader.Freshness replicas, @Nullable DecidingInputs last) {
     try {
       PolicyResult result = PolicyResult.of(by, health);
       DecidingInputs inputs =
           DecidingInputs.of(supposed -> PolicyTable.of(by, supposed), health, result.table(), last);
-      return new Evaluation(by, new Answer(result, inputs), null);
+      long olderByMs = (replicas.newestMicros() - replicas.oldestMicros()) / 1_000;
+      long accepted =
+          olderByMs == 0 || result.holdsForOlderData(by, health, olderByMs)
+              ? replicas.oldestMicros()
+              : replicas.newestMicros();
+      return new Evaluation(by, new Answer(result, inputs, accepted), null);
     } catch (PolicyFaultException e) {
       return new Evaluation(by, null, e.fault());
     }

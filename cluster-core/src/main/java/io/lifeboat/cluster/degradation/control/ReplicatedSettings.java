@@ -11,15 +11,18 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.node.Replica;
+import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.cluster.storage.keyvalue.ChangedInMemoryException;
 import io.lifeboat.cluster.storage.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.storage.keyvalue.ReplicaView;
 import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.text.JsonMappers;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -48,7 +51,7 @@ public final class ReplicatedSettings {
   final Setting<ActivePolicy> policy = new Setting<>();
 
   private final Supplier<List<Replica>> replicas;
-  private final Gateway.Sessions sessions;
+  final Gateway.Sessions sessions;
   private final LongSupplier nowMicros;
   private final Consumer<Runnable> thread;
   private final List<Entry<?>> entries = new ArrayList<>();
@@ -114,18 +117,31 @@ public final class ReplicatedSettings {
       if (held != null && held.equals(unreadable)) {
         return false;
       }
-      try {
-        setting.updateReplicated(
-            held == null
-                ? null
-                : Objects.requireNonNull(
-                    JsonMappers.ONE_LINE.readValue(held.value(), type), "no setting"));
-        revision = now;
-        return true;
-      } catch (JacksonException | NullPointerException e) {
-        LOG.warn("What stands under {} is no setting and is left out", key, e);
+      T value = held == null ? null : parse(held.value());
+      if (held != null && value == null) {
         unreadable = held;
         return false;
+      }
+      setting.updateReplicated(value);
+      revision = now;
+      return true;
+    }
+
+    /** Returns false if the text is no setting. */
+    boolean setLocally(String json) {
+      T value = parse(json);
+      if (value != null) {
+        setting.setLocally(value);
+      }
+      return value != null;
+    }
+
+    private @Nullable T parse(String json) {
+      try {
+        return JsonMappers.ONE_LINE.readValue(json, type);
+      } catch (JacksonException e) {
+        LOG.warn("The value of {} is no setting", key, e);
+        return null;
       }
     }
 
@@ -149,8 +165,44 @@ public final class ReplicatedSettings {
    * Called when the store was replaced by an older one. Its content then applies regardless of the
    * revision.
    */
-  public void onStoreReplaced() {
+  void onStoreReplaced() {
     entries.forEach(Entry::resetRevision);
+  }
+
+  List<String> keys() {
+    return entries.stream().map(entry -> entry.key).toList();
+  }
+
+  /** Applies what the store has answered for one of the {@link #keys}. */
+  void update(String key, @Nullable Versioned held) {
+    for (Entry<?> entry : entries) {
+      if (entry.key.equals(key) && !entry.update(held) && held != null) {
+        readOtherCopies(entry, held.version());
+      }
+    }
+  }
+
+  /** The values that are not replicated yet, as JSON by their keys. */
+  Map<String, String> localValues() {
+    Map<String, String> values = new HashMap<>();
+    for (Entry<?> entry : entries) {
+      OperatorOverride local = entry.setting.unreplicatedValue();
+      if (local != null) {
+        values.put(entry.key, JsonMappers.ONE_LINE.writeValueAsString(local));
+      }
+    }
+    return values;
+  }
+
+  /** Takes over the {@link #localValues} of the last run. */
+  public void restoreLocalValues(DataDirectory data) throws IOException {
+    Map<String, String> stored = data.localSettings();
+    for (Entry<?> entry : entries) {
+      String value = stored.get(entry.key);
+      if (value != null && !entry.setLocally(value)) {
+        throw data.invalidLocalSetting(entry.key, value);
+      }
+    }
   }
 
   /**
@@ -200,10 +252,7 @@ public final class ReplicatedSettings {
     }
     for (Entry<?> entry : entries) {
       try {
-        Versioned held = freshest.get(entry.key);
-        if (!entry.update(held) && held != null) {
-          readOtherCopies(entry, held.version());
-        }
+        update(entry.key, freshest.get(entry.key));
       } catch (ChangedInMemoryException e) {
         LOG.debug("This replica says nothing of {}", entry.key, e);
         return;

@@ -80,10 +80,7 @@ final class DueRequestCounter {
     tally.notSent++;
   }
 
-  /**
-   * @param staleMs how old the data of a replica may be now
-   */
-  void recordResult(OpenRequest open, OperationResult result, long staleMs) {
+  void recordResult(OpenRequest open, OperationResult result) {
     if (open.request.kind() == RequestKind.ADMIN) {
       return;
     }
@@ -96,9 +93,9 @@ final class DueRequestCounter {
       return;
     }
     switch (result) {
-      case OperationResult.Stale _ when open.request.kind() != RequestKind.LOCAL_READ -> {
+      case OperationResult.Stale stale when open.request.kind() != RequestKind.LOCAL_READ -> {
         tally.fromReplica++;
-        tally.staleMs = Math.max(tally.staleMs, staleMs);
+        tally.staleMs = Math.max(tally.staleMs, stale.ageMs());
       }
       case OperationResult.Ok _, OperationResult.Stale _ -> tally.served++;
       case OperationResult.Fail fail when Gateway.isRefusal(fail) -> tally.refused++;

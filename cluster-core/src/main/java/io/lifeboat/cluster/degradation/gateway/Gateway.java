@@ -66,7 +66,7 @@ public final class Gateway {
   private volatile boolean limited;
   private volatile boolean prioritizes;
   private volatile boolean isShop;
-  private volatile long confirmedMicros;
+
   private boolean quietReported;
   private long retriesTold;
 
@@ -241,16 +241,6 @@ public final class Gateway {
     return isShop && operation instanceof Operation.Scan ? ShopRequest.SEARCH.cost() : 1;
   }
 
-  /** Call this whenever the clients reach a leader with a quorum, which keeps the replicas new. */
-  public void confirmLeader() {
-    confirmedMicros = facts.nowMicros();
-  }
-
-  /** How old the data of a replica may be. */
-  public long staleMs() {
-    return (facts.nowMicros() - confirmedMicros) / 1_000;
-  }
-
   /** Makes the load's clients impatient; null makes them wait for every answer. */
   public void setClientRetries(@Nullable RetryMode mode) {
     impatient.setMode(mode);
@@ -322,7 +312,7 @@ public final class Gateway {
       if (refusal != null) {
         operations.record(operation, refusal, startMicros, startMicros, servedTerm);
         counts.recordResult(request, refusal, 0);
-        dueRequests.recordResult(open, refusal, 0);
+        dueRequests.recordResult(open, refusal);
         return CompletableFuture.completedFuture(refusal);
       }
       if (now.table().treatment(request) == Treatment.QUEUED) {
@@ -446,7 +436,7 @@ public final class Gateway {
     inFlight--;
     long now = facts.nowMicros();
     counts.recordResult(open.request(), result, now - startMicros);
-    dueRequests.recordResult(open, result, staleMs());
+    dueRequests.recordResult(open, result);
     noteFirstWrite(operation, result);
     operations.record(operation, result, startMicros, now, servedTerm);
     if (result.isServed()) {

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.session.SessionPool;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.EndpointServices;
 import io.lifeboat.cluster.network.MessageClassifier;
@@ -18,6 +19,7 @@ import io.lifeboat.cluster.storage.journal.ChecksumWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +57,8 @@ public final class AtomixEngine implements EmbeddedEngine {
   }
 
   @Override
-  public EngineClient connect(ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs) {
+  public EngineClient connect(
+      ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs, Supplier<NodeSet> barred) {
     return new SessionPool(
         network,
         EndpointServices.of(NodeId.CLIENT, network, tcp),
@@ -64,7 +67,8 @@ public final class AtomixEngine implements EmbeddedEngine {
                 RaftProtocolNamespace.PREFIX,
                 RaftProtocolNamespace.SERIALIZER,
                 endpoint.communication()),
-        attemptTimeoutMs);
+        attemptTimeoutMs,
+        barred);
   }
 
   @Override

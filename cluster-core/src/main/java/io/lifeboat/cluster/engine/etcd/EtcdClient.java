@@ -7,6 +7,7 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.MessageClassifier;
 import io.lifeboat.cluster.network.MessageEnvelope;
@@ -33,8 +34,10 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Sends operations to the leader, subject to the faults on the client's links. etcd cannot
- * recognise a repeated write, so a write is sent once: without an answer, it is not known. Each
- * operation has a virtual thread. Thread-safe.
+ * recognise a repeated write, so a write is sent once: without an answer, it is not known. If the
+ * leader's data is known to be wrong, a follower answers in its place: it forwards writes, and
+ * reads its own data once the leader has confirmed the index. Each operation has a virtual thread.
+ * Thread-safe.
  */
 final class EtcdClient implements EngineClient {
   private static final int IN_FLIGHT = 32;
@@ -52,6 +55,8 @@ final class EtcdClient implements EngineClient {
   private final KeyAuditor auditor;
   private final Function<NodeId, Optional<EtcdApi>> apis;
   private final Supplier<List<NodeId>> members;
+  private final Supplier<List<NodeId>> followers;
+  private final Supplier<NodeSet> wrong;
   private final BooleanSupplier readsNeedQuorum;
   private final BooleanSupplier isOutOfSpace;
   private final Semaphore places = new Semaphore(MAX_OPERATIONS);
@@ -62,10 +67,15 @@ final class EtcdClient implements EngineClient {
   private int sentInTerm;
   private boolean closed;
 
-  /** One request. Its term is 0 if it does not need the leader. */
-  private record Attempt(NodeId node, long term, CompletableFuture<JsonNode> answer) {
-    Attempt(NodeId node, long term) {
-      this(node, term, new CompletableFuture<>());
+  /**
+   * One request. Its term is 0 if it does not need the leader.
+   *
+   * @param leader the node itself, unless that answers in place of its leader
+   */
+  private record Attempt(
+      NodeId node, NodeId leader, long term, CompletableFuture<JsonNode> answer) {
+    Attempt(NodeId node, NodeId leader, long term) {
+      this(node, leader, term, new CompletableFuture<>());
     }
   }
 
@@ -74,12 +84,16 @@ final class EtcdClient implements EngineClient {
       KeyAuditor auditor,
       Function<NodeId, Optional<EtcdApi>> apis,
       Supplier<List<NodeId>> members,
+      Supplier<List<NodeId>> followers,
+      Supplier<NodeSet> wrong,
       BooleanSupplier readsNeedQuorum,
       BooleanSupplier isOutOfSpace) {
     this.network = network;
     this.auditor = auditor;
     this.apis = apis;
     this.members = members;
+    this.followers = followers;
+    this.wrong = wrong;
     this.readsNeedQuorum = readsNeedQuorum;
     this.isOutOfSpace = isOutOfSpace;
   }
@@ -124,15 +138,28 @@ final class EtcdClient implements EngineClient {
   /** Waits for a leader and a free place. Null when the time is over. */
   private synchronized @Nullable Attempt begin(long deadline) throws InterruptedException {
     while (!closed && remainingMs(deadline) > 0) {
-      if (leader != null && sentInTerm < IN_FLIGHT) {
-        Attempt attempt = new Attempt(leader, term);
+      NodeId leading = leader;
+      if (leading == null || sentInTerm >= IN_FLIGHT) {
+        wait(Math.max(1, remainingMs(deadline)));
+        continue;
+      }
+      Optional<NodeId> node = memberToAsk(leading);
+      if (node.isPresent()) {
+        Attempt attempt = new Attempt(node.get(), leading, term);
         open.add(attempt);
         sentInTerm++;
         return attempt;
       }
-      wait(Math.max(1, remainingMs(deadline)));
+      wait(RETRY_MS);
     }
     return null;
+  }
+
+  private Optional<NodeId> memberToAsk(NodeId leading) {
+    NodeSet barred = wrong.get();
+    return barred.contains(leading)
+        ? followers.get().stream().filter(node -> !barred.contains(node)).findFirst()
+        : Optional.of(leading);
   }
 
   private synchronized void end(Attempt attempt) {
@@ -145,6 +172,9 @@ final class EtcdClient implements EngineClient {
   private synchronized OperationResult notSent() {
     if (closed) {
       return new OperationResult.Fail(OperationResult.Reason.CLOSED);
+    }
+    if (leader != null && memberToAsk(leader).isEmpty()) {
+      return new OperationResult.Fail(OperationResult.Reason.NO_SOUND_REPLICA);
     }
     return new OperationResult.Fail(
         leader != null && sentInTerm == IN_FLIGHT
@@ -164,7 +194,11 @@ final class EtcdClient implements EngineClient {
     }
     List<NodeId> inTurn = new ArrayList<>(any);
     Collections.rotate(inTurn, -rotation.getAndIncrement());
-    return HedgedRead.from(inTurn, timeoutMs, (node, leftMs) -> localRead(node, operation, leftMs))
+    return HedgedRead.from(
+            inTurn,
+            node -> wrong.get().contains(node),
+            timeoutMs,
+            (node, leftMs) -> localRead(node, operation, leftMs))
         .thenApply(result ->
             result instanceof OperationResult.Stale stale
                 ? new OperationResult.Ok(stale.entry(), stale.node(), 0)
@@ -177,7 +211,8 @@ final class EtcdClient implements EngineClient {
       KeyValueCall call = KeyValueCall.of(read, true);
       try {
         return new OperationResult.Stale(
-            call.entry().apply(send(new Attempt(node, 0), call, deadline(timeoutMs), true)), node);
+            call.entry().apply(send(new Attempt(node, node, 0), call, deadline(timeoutMs), true)),
+            node);
       } catch (IOException e) {
         return e instanceof Http.NotSentException
             ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)
@@ -205,9 +240,13 @@ final class EtcdClient implements EngineClient {
     for (Attempt attempt = begin(deadline); attempt != null; attempt = begin(deadline)) {
       boolean wasOutOfSpace = isOutOfSpace.getAsBoolean();
       try {
+        JsonNode answer = send(attempt, call, deadline, !operation.isWrite());
+        if (wrong.get().contains(attempt.node)) {
+          throw new IOException("the member was outvoted meanwhile");
+        }
         return new OperationResult.Ok(
-            call.entry().apply(send(attempt, call, deadline, !operation.isWrite())),
-            attempt.node,
+            call.entry().apply(answer),
+            operation.isWrite() ? attempt.leader : attempt.node,
             attempt.term);
       } catch (IOException e) {
         if (!(e instanceof Http.NotSentException)) {

@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeReport;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.storage.keyvalue.StateCorruptor;
@@ -27,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -98,7 +100,7 @@ final class EtcdCluster implements ExternalCluster {
     this.ports = EtcdPorts.claim(setup.data().root(), hasTls);
     this.list = new MemberList(ports, setup.members(), this::reportSettings);
     this.flags = new MemberFlags(setup, ports, list);
-    this.hashes = new HashSampler(this::runningMembers, list, setup.facts());
+    this.hashes = new HashSampler(this::runningMembers, list, setup.wrong(), setup.facts());
     this.keys = new ObservedKeys(setup.facts(), auditor);
     this.alarms = new StoreAlarms(setup.facts(), list);
     this.changes = new ClusterChanges(ports, list, this::leader);
@@ -108,6 +110,8 @@ final class EtcdCluster implements ExternalCluster {
             auditor,
             this::apiForClients,
             list::nodes,
+            this::followers,
+            setup.wrong(),
             () -> setup.isOn().test(SwitchName.QUORUM_READS),
             alarms::isOutOfSpace);
     MessageMonitor messages =
@@ -165,6 +169,17 @@ final class EtcdCluster implements ExternalCluster {
 
   private List<EtcdMember> runningMembers() {
     return processes.values().stream().filter(EtcdMember::isRunning).toList();
+  }
+
+  /** The voters that follow a leader and that clients reach, the most advanced one first. */
+  private List<NodeId> followers() {
+    return runningMembers().stream()
+        .map(EtcdMember::lastReport)
+        .filter(report -> report.role() == Role.FOLLOWER)
+        .sorted(Comparator.comparingLong(NodeReport::appliedIndex).reversed())
+        .map(NodeReport::node)
+        .filter(setup.network()::isLinkedToClient)
+        .toList();
   }
 
   /** Whether enough members run for a cluster of this size, or one leads anyway. */

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.storage.keyvalue.DigestVerdict;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ final class HashSampler {
   private final Supplier<List<EtcdMember>> running;
   private final Map<EtcdMember, Hash> reported = new HashMap<>();
   private final MemberList list;
+  private final Supplier<NodeSet> wrong;
   private final FactSink facts;
   private List<List<NodeId>> reportedGroups = List.of();
 
@@ -73,7 +75,12 @@ final class HashSampler {
     }
   }
 
-  HashSampler(Supplier<List<EtcdMember>> running, MemberList list, FactSink facts) {
+  HashSampler(
+      Supplier<List<EtcdMember>> running,
+      MemberList list,
+      Supplier<NodeSet> wrong,
+      FactSink facts) {
+    this.wrong = wrong;
     this.list = list;
     this.facts = facts;
     this.running = running;
@@ -115,7 +122,7 @@ final class HashSampler {
         startNanos + TimeUnit.MICROSECONDS.toNanos(SamplingPace.intervalMicros(answerMicros));
   }
 
-  /** From the first difference on, reports each change in which members agree. */
+  /** From the first difference on, also one of an earlier run, reports which members agree. */
   private void reportVerdict() {
     Map<NodeId, String> hashes = new TreeMap<>();
     reported.forEach((member, hash) -> hashes.put(member.node, hash.digest));
@@ -131,7 +138,8 @@ final class HashSampler {
     if (verdict.kind() == DigestVerdict.Kind.DIFFER) {
       reportedGroups = groups;
       offer(new Fact.ReplicasDiffer(position.revision, verdict.groups(), verdict.suspects()));
-    } else if (verdict.kind() == DigestVerdict.Kind.AGREE && !reportedGroups.isEmpty()) {
+    } else if (verdict.kind() == DigestVerdict.Kind.AGREE
+        && !(reportedGroups.isEmpty() && wrong.get().isEmpty())) {
       reportedGroups = groups;
       DigestGroup all = verdict.groups().getFirst();
       offer(new Fact.ReplicasAgree(position.revision, all.digest(), all.nodes()));

@@ -14,12 +14,14 @@ import io.lifeboat.cluster.fault.FaultCapability;
 import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.MessageClassifier;
 import io.lifeboat.cluster.network.PeerMessaging;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Multi-Paxos with fixed members. */
 public final class PaxosEngine implements EmbeddedEngine {
@@ -80,12 +82,14 @@ public final class PaxosEngine implements EmbeddedEngine {
   }
 
   @Override
-  public EngineClient connect(ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs) {
+  public EngineClient connect(
+      ClusterNetwork network, TcpEndpoints tcp, long attemptTimeoutMs, Supplier<NodeSet> barred) {
     return SessionPool.forCommandPort(
         network,
         tcp,
         wire -> new PaxosClientPort(new PeerMessaging(NodeId.CLIENT, network, wire)),
-        attemptTimeoutMs);
+        attemptTimeoutMs,
+        barred);
   }
 
   @Override

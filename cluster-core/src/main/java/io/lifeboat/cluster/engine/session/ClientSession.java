@@ -17,6 +17,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
 import io.lifeboat.cluster.storage.keyvalue.KeyValueOperations;
@@ -141,7 +142,7 @@ final class ClientSession {
     boolean awaitsLeader = pool.leader != null && session == 0 && unansweredOpenings > 0;
     return request.mayHaveArrived() || awaitsLeader
         ? new OperationResult.NotKnown(Explanation.NO_ANSWER.of())
-        : new OperationResult.Fail(OperationResult.Reason.NO_LEADER);
+        : pool.unsent(request, OperationResult.Reason.NO_LEADER);
   }
 
   private void send() {
@@ -153,6 +154,10 @@ final class ClientSession {
     NodeId to = pool.leader;
     if (to == null) {
       return; // the next elected leader triggers leaderChanged, and the deadline ends the wait
+    }
+    if (pool.barredFor(current).contains(to)) {
+      retrySoon(mine); // it hands over, or a comparison clears it
+      return;
     }
     long term = pool.leaderTerm;
     sentNanos = System.nanoTime();
@@ -314,6 +319,11 @@ final class ClientSession {
     if (response.status() == RaftResponse.Status.OK) {
       // A former leader forwards the request, and the answer of the new one comes back.
       boolean isItsOwn = to.equals(pool.leader) && term == pool.leaderTerm;
+      NodeSet barred = pool.barredFor(request);
+      if (isItsOwn ? barred.contains(to) : !barred.isEmpty()) {
+        retrySoon(mine); // the next leader has its own result of the same command
+        return;
+      }
       boolean isWrite = request.operation.isWrite();
       if (isWrite) {
         answeredSequence = sequence;

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.EndpointServices;
 import io.lifeboat.cluster.network.FaultyMessaging;
@@ -29,6 +30,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,7 @@ public final class SessionPool implements EngineClient {
   final RaftClientProtocol protocol;
   private final ClusterNetwork network;
   private final EndpointServices endpoint;
+  private final Supplier<NodeSet> barred;
   final ScheduledThreadPoolExecutor thread;
   final long attemptTimeoutMs;
 
@@ -82,12 +85,14 @@ public final class SessionPool implements EngineClient {
       ClusterNetwork network,
       TcpEndpoints tcp,
       Function<FaultyMessaging, CommandPort> port,
-      long attemptTimeoutMs) {
+      long attemptTimeoutMs,
+      Supplier<NodeSet> barred) {
     return new SessionPool(
         network,
         EndpointServices.of(NodeId.CLIENT, network, tcp),
         endpoint -> new CommandPortAdapter(port.apply(endpoint.messaging())),
-        attemptTimeoutMs);
+        attemptTimeoutMs,
+        barred);
   }
 
   /**
@@ -96,12 +101,15 @@ public final class SessionPool implements EngineClient {
    * @param attemptTimeoutMs the time after which an unanswered attempt is repeated; later attempts
    *     wait longer, so that repetitions do not overload a slow leader. A write is repeated to the
    *     same leader after twice this time, because each repetition may add a log entry
+   * @param barred the nodes that must not answer clients
    */
   public SessionPool(
       ClusterNetwork network,
       EndpointServices endpoint,
       Function<EndpointServices, RaftClientProtocol> protocol,
-      long attemptTimeoutMs) {
+      long attemptTimeoutMs,
+      Supplier<NodeSet> barred) {
+    this.barred = barred;
     this.network = network;
     this.attemptTimeoutMs = attemptTimeoutMs;
     this.endpoint = endpoint;
@@ -252,6 +260,14 @@ public final class SessionPool implements EngineClient {
         || (operation.isWrite() && operation.key().startsWith(KeyValueEntry.SETTINGS_PREFIX));
   }
 
+  /**
+   * The nodes that must not answer this request. Lifeboat's own operations pass, because they find
+   * and repair the damage.
+   */
+  NodeSet barredFor(Request request) {
+    return isUrgent(request.operation) ? NodeSet.NONE : barred.get();
+  }
+
   /** Ends a request at its deadline and releases its session. */
   private void expire(Request request) {
     if (request.ended) {
@@ -271,9 +287,16 @@ public final class SessionPool implements EngineClient {
    * Fails an operation that was never sent: either all sessions were busy, or there is no leader.
    */
   private void expireUnsent(Request request) {
-    request.complete(
-        new OperationResult.Fail(
-            leader == null ? OperationResult.Reason.NO_LEADER : OperationResult.Reason.EXPIRED));
+    request.complete(unsent(request, OperationResult.Reason.EXPIRED));
+  }
+
+  /** The failure of a request that was never sent, with this reason if a leader could answer. */
+  OperationResult unsent(Request request, OperationResult.Reason reason) {
+    if (leader == null) {
+      return new OperationResult.Fail(OperationResult.Reason.NO_LEADER);
+    }
+    return new OperationResult.Fail(
+        barredFor(request).contains(leader) ? OperationResult.Reason.NO_SOUND_REPLICA : reason);
   }
 
   private void dispatch() {

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.detection.files.BackgroundScanner;
 import io.lifeboat.cluster.detection.files.ScanFindings;
 import io.lifeboat.cluster.detection.replicas.ReplicaArbiter;
+import io.lifeboat.cluster.detection.replicas.WrongReplicas;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.membership.MembershipChanges;
@@ -41,6 +42,7 @@ public final class AutoRepair {
   private final BackgroundScanner scanner;
   private final ScanFindings findings;
   private final ReplicaArbiter arbiter;
+  private final WrongReplicas wrong;
   private final StateCopyGuard guard;
   private final Predicate<SwitchName> isOn;
   private final RepairPreconditions preconditions;
@@ -60,6 +62,7 @@ public final class AutoRepair {
       BackgroundScanner scanner,
       ScanFindings findings,
       ReplicaArbiter arbiter,
+      WrongReplicas wrong,
       StateCopyGuard guard,
       Predicate<SwitchName> isOn) {
     this.context = context;
@@ -69,6 +72,7 @@ public final class AutoRepair {
     this.scanner = scanner;
     this.findings = findings;
     this.arbiter = arbiter;
+    this.wrong = wrong;
     this.guard = guard;
     this.isOn = isOn;
     this.preconditions = new RepairPreconditions(context, arbiter);
@@ -128,10 +132,7 @@ public final class AutoRepair {
 
   /** Whether the leader's state is wrong, and an intact voter is ready to take over. */
   boolean shouldHandOver(NodeHandle leader) {
-    // Without the record guard, a run is meant to show what the engine alone does with damage.
-    boolean isUnguarded =
-        context.engine.has(Engine.Capability.JOURNAL) && !isOn.test(SwitchName.RECORD_GUARD);
-    if (isUnguarded
+    if (!wrong.barred().contains(leader.node())
         || !arbiter.outvoted().contains(leader.node())
         || leader.node().equals(repairs.underWay())) {
       return false;

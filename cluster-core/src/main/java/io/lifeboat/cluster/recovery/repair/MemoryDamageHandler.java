@@ -114,7 +114,8 @@ public final class MemoryDamageHandler {
   }
 
   /**
-   * An outvoted leader serves wrong values. Unlike a corrupted one, it stays if the transfer fails.
+   * An outvoted leader answers no client. Unlike a corrupted one, it stays if the transfer fails,
+   * because a comparison needs a leader to clear it.
    */
   private void replaceWrongLeader(NodeHandle leader) {
     NodeProcess process = leader.process();

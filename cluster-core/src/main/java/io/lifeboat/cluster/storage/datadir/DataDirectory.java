@@ -21,6 +21,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -56,6 +57,8 @@ public final class DataDirectory implements AutoCloseable {
   private static final String FOLDER = "folder.";
   private static final String COPIED = "copied.";
 
+  private static final String WRONG = "wrong-replicas";
+  private static final String LOCAL = "local.";
   private static final String SCHEDULED_BACKUP = "scheduled-backup";
   static final String MEMBERS = "members";
   static final String NOTE = "lifeboat-cluster.properties";
@@ -246,24 +249,64 @@ public final class DataDirectory implements AutoCloseable {
 
   /** The members of the cluster: those in the stored list, or these when there is none. */
   public List<NodeId> members(List<NodeId> atFirst) throws IOException {
-    String noted = loadProperties(root).getProperty(MEMBERS);
-    if (noted == null) {
-      return atFirst;
-    }
+    return nodes(MEMBERS).orElse(atFirst);
+  }
+
+  /** Stores the list of members. */
+  public void storeMembers(List<NodeId> members) throws IOException {
+    storeNodes(MEMBERS, members);
+  }
+
+  /** The replicas whose files were known to hold wrong data when the last run ended. */
+  public List<NodeId> wrongReplicas() throws IOException {
+    return nodes(WRONG).orElse(List.of());
+  }
+
+  public void storeWrongReplicas(Collection<NodeId> nodes) throws IOException {
+    storeNodes(WRONG, nodes);
+  }
+
+  private Optional<List<NodeId>> nodes(String key) throws IOException {
+    String noted = loadProperties(root).getProperty(key);
     try {
-      return Stream.of(noted.split(",")).map(NodeId::new).sorted().toList();
+      return Optional.ofNullable(noted)
+          .map(list -> Stream.of(list.split(",")).map(NodeId::new).sorted().toList());
     } catch (IllegalArgumentException e) {
       throw new DataDirectoryException(
           root.resolve(NOTE) + " names members that cannot be: " + noted, e);
     }
   }
 
-  /** Stores the list of members. */
-  public synchronized void storeMembers(List<NodeId> members) throws IOException {
+  private synchronized void storeNodes(String key, Collection<NodeId> nodes) throws IOException {
     Properties properties = loadProperties(root);
-    properties.setProperty(
-        MEMBERS, members.stream().map(NodeId::value).collect(Collectors.joining(",")));
+    if (nodes.isEmpty()) {
+      properties.remove(key);
+    } else {
+      properties.setProperty(
+          key, nodes.stream().map(NodeId::value).collect(Collectors.joining(",")));
+    }
     store(root, properties);
+  }
+
+  /** The settings that an operator changed without a quorum, and that the cluster lacks so far. */
+  public Map<String, String> localSettings() throws IOException {
+    Properties properties = loadProperties(root);
+    return properties.stringPropertyNames().stream()
+        .filter(key -> key.startsWith(LOCAL))
+        .collect(Collectors.toMap(key -> key.substring(LOCAL.length()), properties::getProperty));
+  }
+
+  /** Replaces all {@link #localSettings}. */
+  public synchronized void storeLocalSettings(Map<String, String> settings) throws IOException {
+    Properties properties = loadProperties(root);
+    properties.keySet().removeIf(key -> key.toString().startsWith(LOCAL));
+    settings.forEach((key, value) -> properties.setProperty(LOCAL + key, value));
+    store(root, properties);
+  }
+
+  /** The error for one of the {@link #localSettings} that cannot be read. */
+  public DataDirectoryException invalidLocalSetting(String key, String value) {
+    return StoredCluster.invalidValue(root, LOCAL + key, value);
   }
 
   /** For each node that has received another node's state, the index of that state. */

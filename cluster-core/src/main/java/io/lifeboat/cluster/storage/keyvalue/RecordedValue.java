@@ -44,9 +44,10 @@ public final class RecordedValue {
   }
 
   public static Outcome of(Outcome outcome) {
-    return ReadAnswer.of(outcome) instanceof ReadAnswer(String value, long index, var replica)
+    return ReadAnswer.of(outcome)
+                instanceof ReadAnswer(String value, long index, var replica, boolean isWrong)
             && value != null
-        ? new Outcome.Ok(new ReadAnswer(of(value), index, replica).toPhrase())
+        ? new Outcome.Ok(new ReadAnswer(of(value), index, replica, isWrong).toPhrase())
         : outcome;
   }
 

@@ -59,6 +59,7 @@ class DegradationControllerTest {
   private final List<Fact> told = new CopyOnWriteArrayList<>();
   private final List<String> closed = new CopyOnWriteArrayList<>();
   private final Semaphore loads = new Semaphore(0);
+  private volatile CompletableFuture<?> mayDecide = CompletableFuture.completedFuture(null);
   private final TestReplica replica = new TestReplica();
   private DataDirectory data;
   private DegradationController degradation;
@@ -84,17 +85,25 @@ class DegradationControllerTest {
             5_000,
             250);
     context.addNode(NodeId.of(1));
+    StaleReader replicas =
+        new StaleReader(
+            List::of,
+            (_, _, _) -> CompletableFuture.completedFuture(nobody),
+            _ -> false,
+            _ -> true,
+            () -> 0);
     degradation =
         new DegradationController(
             context,
             gateway,
-            new HealthGauge(context, gateway, node -> false),
+            new HealthGauge(context, gateway, replicas, node -> false),
             new PolicyHost(Engine::new, () -> System.nanoTime() / 1_000_000),
             new ReplicatedSettings(
                 () -> List.of(new Replica(NodeId.of(1), replica.probe())),
                 (operation, timeoutMs) -> CompletableFuture.completedFuture(nobody),
                 () -> System.nanoTime() / 1_000,
                 context::run),
+            replicas,
             InstantSource.system());
     onThread(() -> {
       degradation.setStrategies(EnumSet.of(Strategy.DEGRADE, Strategy.RETRY));
@@ -133,12 +142,15 @@ class DegradationControllerTest {
 
   @Test
   void noReadIsStaleBeforePolicyHasAnswered() throws Exception {
+    mayDecide = new CompletableFuture<>();
     replicate("sheds", 1);
     tick();
     loads.release();
     awaitActivated("sheds");
     tick();
     assertThat(treatments()).contains(Treatment.QUEUED).doesNotContain(Treatment.STALE_READ);
+    assertThat(onThread(degradation::isHolding)).isTrue();
+    mayDecide.complete(null);
     Awaitility.await()
         .untilAsserted(() -> {
           tick();
@@ -249,6 +261,7 @@ class DegradationControllerTest {
 
     @Override
     public Treatment decide(RequestClass request, Health health) {
+      mayDecide.join();
       return Treatment.SHED;
     }
 

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
+import io.lifeboat.cluster.degradation.script.ScriptEngines;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
@@ -32,11 +33,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
 class PolicyHostTest {
   private static final Health HEALTH =
       new Health(true, true, 1, 0, 0, 0, true, 5, 0, 100, 0, 0.5, ServiceLevel.NORMAL, 1_000);
+
+  private static final StaleReader.Freshness CURRENT = new StaleReader.Freshness(0, 0);
 
   private final AtomicLong millis = new AtomicLong(10_000);
   private final Engine engine = new Engine();
@@ -67,10 +72,10 @@ class PolicyHostTest {
     for (boolean fails : List.of(false, true)) {
       tick();
       policy.failing = fails;
-      host.tick(lost);
+      host.tick(lost, CURRENT);
       assertThat(host.assumesQuorum()).isTrue();
       waitForThread();
-      host.tick(lost);
+      host.tick(lost, CURRENT);
       assertThat(host.assumesQuorum()).isFalse();
       waitForThread();
     }
@@ -145,6 +150,9 @@ class PolicyHostTest {
     assertThat(news).isEmpty();
 
     tickFor(PolicyHost.GOOD_FOR_MS + 100);
+    assertThat(host.awaitsFirstAnswer()).as("requests still wait").isTrue();
+    tickFor(PolicyHost.FIRST_ANSWER_MS - PolicyHost.GOOD_FOR_MS);
+    assertThat(host.awaitsFirstAnswer()).isFalse();
     assertThat(tickWithoutWaiting()).isEqualTo(BuiltInPolicy.table(HEALTH));
     assertThat(news)
         .singleElement()
@@ -157,6 +165,43 @@ class PolicyHostTest {
     waitForThread();
     assertThat(tick()).as("that answer is of long ago").isEqualTo(BuiltInPolicy.table(HEALTH));
     assertThat(tick()).isEqualTo(all(Treatment.SHED));
+  }
+
+  @Test
+  void policyThatHangsLaterTimesOutSooner() throws Exception {
+    Scripted policy = takeUp("p");
+    tick();
+    policy.hanging = true;
+
+    tickFor(PolicyHost.GOOD_FOR_MS + 300);
+
+    assertThat(fault(news.getLast()).kind()).isEqualTo(PolicyFault.Kind.TIME);
+  }
+
+  @Test
+  void newPolicyIsAwaitedUntilItHasAnswered() throws Exception {
+    assertThat(host.awaitsFirstAnswer()).isFalse();
+    takeUp("p");
+    tick();
+    assertThat(host.awaitsFirstAnswer()).isTrue();
+    tick();
+    assertThat(host.awaitsFirstAnswer()).isFalse();
+    host.forgetAnswers();
+    assertThat(host.awaitsFirstAnswer()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7000000, 7000000", "5000000, 10000000"})
+  void olderReplicaIsAcceptedOnlyIfPolicyAllowsItsAge(long oldestMicros, long acceptedMicros) {
+    String text = "function decide(r, h) return h.staleMillis > 4000 and 'SHED' or 'FULL' end";
+    StaleReader.Freshness replicas = new StaleReader.Freshness(10_000_000, oldestMicros);
+    try (PolicyHost scripted = new PolicyHost(ScriptEngines::new, millis::get)) {
+      scripted.activate(scripted.load(PolicySource.of("bounded", PolicyLanguage.LUA, text)).join());
+
+      Awaitility.await().until(() -> scripted.tick(HEALTH, replicas).acceptedSinceMicros() > 0);
+
+      assertThat(scripted.tick(HEALTH, replicas).acceptedSinceMicros()).isEqualTo(acceptedMicros);
+    }
   }
 
   @Test
@@ -286,7 +331,7 @@ class PolicyHostTest {
   }
 
   private PolicyTable tickWithoutWaiting() {
-    PolicyHost.Tick tick = host.tick(HEALTH);
+    PolicyHost.Tick tick = host.tick(HEALTH, CURRENT);
     if (tick.news() != null) {
       news.add(tick.news());
     }

@@ -31,6 +31,7 @@ class StaleReaderTest {
   private final Set<NodeId> damaged = new HashSet<>();
   private final Map<NodeId, CompletableFuture<OperationResult>> answers = new HashMap<>();
   private final List<NodeId> asked = new CopyOnWriteArrayList<>();
+  private long micros;
   private final StaleReader reader =
       new StaleReader(
           () -> running,
@@ -44,7 +45,8 @@ class StaleReaderTest {
             return answer;
           },
           damaged::contains,
-          node -> !cutOff.contains(node));
+          node -> !cutOff.contains(node),
+          () -> micros);
 
   private static OperationResult held(NodeId node) {
     return new OperationResult.Stale(null, node);
@@ -140,9 +142,78 @@ class StaleReaderTest {
     replica(N2, 30);
     replica(N3, 20);
     damaged.add(N2);
-    running.set(2, new Replica(N3, new TestReplica().at(20).damaged().probe()));
+    damaged.add(N3);
     assertThat(reader.read(READ)).isCompletedWithValue(held(N1));
     assertThat(asked).containsExactly(N1);
+  }
+
+  @Test
+  void dropsAnswerOfReplicaThatIsOutvotedMeanwhile() {
+    replica(N1, 10);
+    replica(N2, 20);
+    CompletableFuture<OperationResult> open = new CompletableFuture<>();
+    answers.put(N2, open);
+    CompletableFuture<OperationResult> result = reader.read(READ);
+
+    damaged.add(N2);
+    open.complete(held(N2));
+
+    assertThat(result).isCompletedWithValue(held(N1));
+  }
+
+  @Test
+  void reportsAgeOfAnsweringReplica() {
+    leaveBehindN1();
+    assertThat(reader.freshness()).isEqualTo(new StaleReader.Freshness(9_000_000, 1_000_000));
+    assertThat(reader.read(READ)).isCompletedWithValue(new OperationResult.Stale(null, N2, 1_000));
+
+    answers(N2, new OperationResult.Fail(Reason.UNREACHABLE));
+
+    assertThat(reader.read(READ)).isCompletedWithValue(new OperationResult.Stale(null, N1, 9_000));
+  }
+
+  @Test
+  void newestDataLeavesOutReplicasThatCannotAnswer() {
+    leaveBehindN1();
+    StaleReader.Freshness old = new StaleReader.Freshness(1_000_000, 1_000_000);
+
+    cutOff.add(N2);
+    assertThat(reader.freshness()).isEqualTo(old);
+    cutOff.clear();
+    damaged.add(N2);
+    assertThat(reader.freshness()).isEqualTo(old);
+  }
+
+  @Test
+  void doesNotFallBackToReplicaOlderThanPolicyAllows() {
+    leaveBehindN1();
+    OperationResult unreachable = new OperationResult.Fail(Reason.UNREACHABLE);
+    answers(N2, unreachable);
+
+    reader.acceptCurrentSince(9_000_000);
+
+    assertThat(reader.read(READ)).isCompletedWithValue(unreachable);
+  }
+
+  @Test
+  void ageOfLaggingReplicaOutlastsManySamples() {
+    leaveBehindN1();
+    for (long index = 21; index < 3 * ReplicaAges.SAMPLES; index++) {
+      running.removeLast();
+      replica(N2, index);
+      reader.ages.sample(running, micros++);
+    }
+
+    assertThat(reader.freshness().oldestMicros()).isEqualTo(1_000_000);
+  }
+
+  /** At second 10, n1 was last current at second 1, and n2 at second 9. */
+  private void leaveBehindN1() {
+    replica(N1, 10);
+    reader.ages.sample(running, 1_000_000);
+    replica(N2, 20);
+    reader.ages.sample(running, 9_000_000);
+    micros = 10_000_000;
   }
 
   @Test

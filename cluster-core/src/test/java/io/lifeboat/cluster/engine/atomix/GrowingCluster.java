@@ -10,6 +10,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import java.io.IOException;
@@ -68,7 +69,7 @@ final class GrowingCluster implements AutoCloseable {
             facts::nowMicros,
             1_000,
             config.seed());
-    this.client = new AtomixEngine().connect(network, tcp, 250);
+    this.client = new AtomixEngine().connect(network, tcp, 250, () -> NodeSet.NONE);
     timer.scheduleAtFixedRate(
         () -> lives.values().forEach(AtomixNode::sample), 100, 100, TimeUnit.MILLISECONDS);
   }

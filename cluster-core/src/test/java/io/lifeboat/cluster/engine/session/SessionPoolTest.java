@@ -8,11 +8,13 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.EndpointServices;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.storage.keyvalue.KeyValueEntry;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +42,7 @@ class SessionPoolTest {
   private TcpEndpoints tcp;
   private ClusterNetwork network;
   private SessionPool pool;
+  private volatile NodeSet barred = NodeSet.NONE;
 
   @BeforeEach
   void open() throws IOException {
@@ -57,7 +60,11 @@ class SessionPoolTest {
 
   private SessionPool pool(long attemptMs) {
     return new SessionPool(
-        network, EndpointServices.of(NodeId.CLIENT, network, tcp), endpoint -> leader, attemptMs);
+        network,
+        EndpointServices.of(NodeId.CLIENT, network, tcp),
+        endpoint -> leader,
+        attemptMs,
+        () -> barred);
   }
 
   @AfterEach
@@ -277,6 +284,35 @@ class SessionPoolTest {
             CompletableFuture.anyOf(writes.toArray(CompletableFuture[]::new))
                 .get(LIMIT_MS, TimeUnit.MILLISECONDS))
         .isInstanceOfSatisfying(OperationResult.Ok.class, ok -> assertThat(ok.term()).isZero());
+  }
+
+  @Test
+  void barredLeaderGetsOnlyLifeboatsOwnOperations() throws Exception {
+    barred = NodeSet.NONE.plus(N1);
+    pool.onElected(N1, 1);
+    pool.onReady(N1, 1);
+
+    OperationResult refusal = new OperationResult.Fail(OperationResult.Reason.NO_SOUND_REPLICA);
+    assertThat(end(write(4 * ATTEMPT_MS))).isEqualTo(refusal);
+    assertThat(end(pool.submit(new Operation.Get("k"), 4 * ATTEMPT_MS))).isEqualTo(refusal);
+    assertThat(leader.applied).isEmpty();
+    assertThat(end(pool.submit(new Operation.Mark(1), LIMIT_MS)))
+        .isInstanceOf(OperationResult.Ok.class);
+  }
+
+  @Test
+  void answerOfLeaderThatIsBarredMeanwhileIsDropped() throws Exception {
+    leader.delayMs = 10 * ATTEMPT_MS;
+    pool.onElected(N1, 1);
+    CompletableFuture<OperationResult> write = write(LIMIT_MS);
+    await().until(() -> !leader.commandsAtNanos.isEmpty());
+
+    barred = NodeSet.NONE.plus(N1);
+    await().during(Duration.ofMillis(20 * ATTEMPT_MS)).until(() -> !write.isDone());
+    barred = NodeSet.NONE;
+
+    assertThat(end(write)).isInstanceOf(OperationResult.Ok.class);
+    assertThat(leader.applied).hasSize(1);
   }
 
   @Test

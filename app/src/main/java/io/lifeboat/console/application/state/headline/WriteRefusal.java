@@ -26,6 +26,8 @@ public enum WriteRefusal {
   CLIENTS_CUT,
   OPERATOR,
   POLICY,
+  /** Reads wait too. */
+  LOADING,
   /** Unlike the others, it lets deletes and the writes that fit pass. */
   STORE_FULL;
 
@@ -42,6 +44,7 @@ public enum WriteRefusal {
     return Text.of(
         switch (this) {
           case NO_CREDENTIALS -> HeadlineMsg.STATE_REFUSED;
+          case LOADING -> HeadlineMsg.STATE_LOADING;
           case STORE_FULL -> HeadlineMsg.STATE_STORE_FULL;
           default -> HeadlineMsg.STATE_NO_WRITES;
         });
@@ -54,6 +57,7 @@ public enum WriteRefusal {
     }
     return switch (this) {
       case NO_CREDENTIALS -> Text.of(HeadlineMsg.NO_CREDENTIALS);
+      case LOADING -> Text.of(HeadlineMsg.REQUESTS_WAIT, reason());
       case STORE_FULL -> Text.of(HeadlineMsg.ONLY_WRITES_THAT_FIT, reason());
       default -> Text.of(HeadlineMsg.NO_WRITES, reason());
     };
@@ -84,6 +88,9 @@ public enum WriteRefusal {
   private static Optional<WriteRefusal> ofGateway(DegradationState degradation) {
     List<ClassTreatment> writes =
         degradation.treatments().stream().filter(each -> each.kind() == RequestKind.WRITE).toList();
+    if (writes.stream().anyMatch(each -> each.cause() == TreatmentCause.LOADING)) {
+      return Optional.of(LOADING);
+    }
     boolean isReadOnly =
         degradation.isOn(DegradeSwitch.READ_ONLY); // its writes may be queued first
     if (writes.isEmpty() || !(isReadOnly || writes.stream().allMatch(WriteRefusal::isRefused))) {

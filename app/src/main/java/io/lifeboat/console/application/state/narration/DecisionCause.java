@@ -21,11 +21,17 @@ public final class DecisionCause {
 
   /** One or two sentences. */
   public static Text of(TraceEntry entry) {
+    List<Change> changes = entry.changes();
+    if (changes.stream().anyMatch(change -> change.cause() == TreatmentCause.LOADING)) {
+      return Text.of(DegradationMsg.WHY_LOADING);
+    }
     if (entry.isFirst()) {
       return Text.of(DegradationMsg.WHY_FIRST);
     }
+    if (changes.stream().anyMatch(change -> change.causeBefore() == TreatmentCause.LOADING)) {
+      return Text.of(DegradationMsg.WHY_LOADED);
+    }
     DecisionBasis basis = entry.basis();
-    List<Change> changes = entry.changes();
     if (changes.stream().anyMatch(change -> change.cause() == TreatmentCause.NO_QUORUM)) {
       return Text.of(DegradationMsg.WHY_NO_QUORUM);
     }
@@ -58,7 +64,7 @@ public final class DecisionCause {
           case SWITCH -> hasEnded ? DegradationMsg.WHY_SWITCH_ENDED : DegradationMsg.WHY_SWITCH;
           case LEVEL -> hasEnded ? DegradationMsg.WHY_LEVEL_ENDED : DegradationMsg.WHY_LEVEL;
           case NO_QUORUM -> DegradationMsg.WHY_QUORUM_BACK;
-          case POLICY, ADMIN -> null;
+          case POLICY, ADMIN, LOADING -> null;
         });
   }
 

@@ -15,6 +15,9 @@ public final class OutcomeRemark {
     if (phrase.is(Explanation.MAY_BE_BEHIND)) {
       return Text.of(FactsMsg.MAY_BE_STALE, success);
     }
+    if (phrase.is(Explanation.FROM_WRONG_REPLICA)) {
+      return Text.of(FactsMsg.FROM_WRONG_REPLICA, success);
+    }
     if (phrase.is(Explanation.RESTORED_UNDOING)) {
       return Text.of(FactsMsg.WITH_UNDONE, success, phrase.arguments().getLast());
     }

@@ -9,7 +9,7 @@ import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.Optional;
 
-/** Decides whether the answer to a read by hand may be stale. */
+/** Decides whether the answer to a read by hand may be stale or wrong. */
 public final class StaleAnswer {
   private StaleAnswer() {}
 
@@ -17,7 +17,8 @@ public final class StaleAnswer {
   public static Optional<Text> warning(ReadAnswer answer, ConsoleState state) {
     NodeId replica = answer.replica();
     if (replica != null) {
-      return Optional.of(Text.of(FactsMsg.ANSWERED_STALE, replica));
+      return Optional.of(
+          Text.of(answer.isWrong() ? FactsMsg.ANSWERED_WRONG : FactsMsg.ANSWERED_STALE, replica));
     }
     return NotOffered.offers(state.run().engine(), SwitchName.QUORUM_READS)
             && !state.switchesOn().contains(SwitchName.QUORUM_READS)

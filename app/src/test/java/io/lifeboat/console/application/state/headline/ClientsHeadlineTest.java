@@ -3,16 +3,22 @@ package io.lifeboat.console.application.state.headline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.Treatment;
+import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.Served;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The band says what clients get, and then the worst thing that is still wrong. */
@@ -133,5 +139,20 @@ class ClientsHeadlineTest {
   void oneWayCutKeepsItsDirection() {
     facts.add(new Fact.LinkCut(NodeId.of(3), NodeId.of(2))).load(20, Served.ALL);
     assertThat(said(facts)).endsWith("The link from n3 to n2 is cut.");
+  }
+
+  @Test
+  void saysWhyRequestsWaitWhileSettingsAreLoaded() {
+    List<ClassTreatment> held =
+        RequestClass.values().stream()
+            .map(each ->
+                new ClassTreatment(
+                    each.kind(), each.priority(), Treatment.QUEUED, TreatmentCause.LOADING))
+            .toList();
+    Facts started =
+        Facts.healthy(3).add(new Fact.TreatmentsChanged(held, Degradations.health(true, 0)));
+
+    assertThat(said(started))
+        .startsWith("Requests wait: the switches or the policy are still being loaded.");
   }
 }

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.BeginDrill;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.LinkTraffic;
@@ -270,10 +271,18 @@ public record TraineeFilter(
    */
   private Outcome redact(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Ok ok -> ok;
+      case Outcome.Ok ok -> hidesComparisons ? withoutVerdict(ok) : ok;
       case Outcome.Fail fail -> new Outcome.Fail(fail.reason(), redact(fail.explanation()));
       case Outcome.Info info -> new Outcome.Info(redact(info.explanation()));
     };
+  }
+
+  /** Only a comparison shows that a replica is wrong. */
+  private static Outcome withoutVerdict(Outcome outcome) {
+    ReadAnswer answer = ReadAnswer.of(outcome);
+    return answer == null || !answer.isWrong()
+        ? outcome
+        : new Outcome.Ok(answer.withoutVerdict().toPhrase());
   }
 
   private Phrase redact(Phrase phrase) {

@@ -79,7 +79,8 @@ record HandAnswer(Text sentence, List<Text> details, boolean isTrouble) {
                         : value));
     Optional<Text> warning = StaleAnswer.warning(entry, state);
     if (warning.isPresent()) {
-      return new HandAnswer(Text.of(FactsMsg.MAY_BE_STALE, result), List.of(warning.get()), false);
+      FactsMsg label = entry.isWrong() ? FactsMsg.FROM_WRONG_REPLICA : FactsMsg.MAY_BE_STALE;
+      return new HandAnswer(Text.of(label, result), List.of(warning.get()), entry.isWrong());
     }
     return new HandAnswer(
         result,
