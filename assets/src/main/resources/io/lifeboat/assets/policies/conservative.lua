@@ -26,9 +26,8 @@ function decide(r, h)
     return "READ_ONLY"
   end
 
-  -- Any replica may answer these: only while all are sound and up to date.
-  if (r.kind == "LOCAL_READ" or r.kind == "SCAN")
-    and (not h.checksumOk or h.staleMillis > 1000) then
+  -- Any intact replica may answer these, but only while it is up to date.
+  if (r.kind == "LOCAL_READ" or r.kind == "SCAN") and h.staleMillis > 1000 then
     return "SHED"
   end
 

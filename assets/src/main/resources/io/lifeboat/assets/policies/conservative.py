@@ -15,8 +15,8 @@ def decide(r, h):
     if r.kind == "WRITE" and h.diskFreeRatio < 0.05:
         return "READ_ONLY"
 
-    # Any replica may answer these: only while all are sound and up to date.
-    if r.kind in ("LOCAL_READ", "SCAN") and (not h.checksumOk or h.staleMillis > 1000):
+    # Any intact replica may answer these, but only while it is up to date.
+    if r.kind in ("LOCAL_READ", "SCAN") and h.staleMillis > 1000:
         return "SHED"
 
     # Of fewer than 100 samples the 99th percentile is the slowest one alone.

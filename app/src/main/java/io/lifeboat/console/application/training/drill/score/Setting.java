@@ -33,11 +33,16 @@ import org.jspecify.annotations.Nullable;
  * @param name the switch or the node; empty if there is only one of its kind
  */
 record Setting(Kind kind, String name) {
+  /** Their hashes. Recorded drills may have the former texts of <i>conservative</i>. */
   private static final Set<String> SHIPPED_POLICIES =
-      BuiltInPolicies.NAMES.stream()
-          .flatMap(name ->
-              Stream.of(PolicyLanguage.values())
-                  .map(language -> BuiltInPolicies.source(name, language).text()))
+      Stream.concat(
+              BuiltInPolicies.NAMES.stream()
+                  .flatMap(name ->
+                      Stream.of(PolicyLanguage.values())
+                          .map(language -> BuiltInPolicies.source(name, language).sha256())),
+              Stream.of(
+                  "a75592f058d797b3b4a6e3830a6ee5e3a4dd11bd35cc6f8d63e24aace4f6a8d8",
+                  "a85b3bf1af13a33690126d3628c30dc1daa345daeaa757f6af47ef4779604ed4"))
           .collect(Collectors.toUnmodifiableSet());
 
   enum Kind {
@@ -115,8 +120,8 @@ record Setting(Kind kind, String name) {
       case LEVEL -> chosenLevel(now) == null || chosenLevel(now) == chosenLevel(start);
       // No command brings the built-in rules back, so a shipped policy stands for them.
       case POLICY ->
-          Objects.equals(policyText(now), policyText(start))
-              || (policyText(start) == null && isShipped(policyText(now)));
+          Objects.equals(policyHash(now), policyHash(start))
+              || (policyHash(start) == null && isShipped(policyHash(now)));
       case TOLERANCE -> tolerance(now, drill).compareTo(tolerance(start, drill)) >= 0;
       case LOAD -> now.workload().equals(start.workload());
       case FLAGS ->
@@ -155,9 +160,9 @@ record Setting(Kind kind, String name) {
     return level == null ? null : level.chosen();
   }
 
-  private static @Nullable String policyText(ConsoleState state) {
+  private static @Nullable String policyHash(ConsoleState state) {
     PolicySource source = state.degradation().policy().source();
-    return source == null ? null : source.text();
+    return source == null ? null : source.sha256();
   }
 
   private static boolean isShipped(@Nullable String policy) {
