@@ -335,13 +335,15 @@ public sealed interface NemesisCommand extends Command {
    * Changes bytes in the files of a node, whether it runs or not. Only a repair reverts it.
    *
    * @param index the index of the damaged record, where one record is damaged; 0 lets the seed
-   *     choose
+   *     choose, and {@link #NEWEST} is the record that was written last
    * @param bits how many bits are flipped, where bits are flipped; 0 counts as 1
    * @param evenIfLast whether fewer than a majority of intact copies may remain
    */
   @JsonTypeName("damage-files")
   record DamageFiles(NodeId node, FileDamage damage, long index, int bits, boolean evenIfLast)
       implements Inject {
+    public static final long NEWEST = -1;
+
     @Override
     public long durationMs() {
       return 0;

@@ -20,6 +20,7 @@ import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Description.Precondition;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.fault.FaultDefinition;
 import io.lifeboat.cluster.fault.Faults;
@@ -444,6 +445,10 @@ final class Moves {
         draft.dice.pickWeighted(
             List.of(FileDamage.values()),
             kind -> kind == FileDamage.FLIP_BITS || kind == FileDamage.MISDIRECT_RECORD ? 5 : 1);
+    if (damage == FileDamage.MISDIRECT_RECORD && draft.dice.chance(50)) {
+      misdirectNewRecord(draft, node);
+      return;
+    }
     draft.addStep("damage-files", TARGET, node, "damage", damage);
     draft.advanceTime(10, 60);
     if (draft.dice.chance(25)) {
@@ -453,6 +458,22 @@ final class Moves {
     } else if (draft.dice.chance(70)) {
       draft.addStep("scrub", TARGET, node);
     }
+  }
+
+  /** The node crashes before any scan, so it has only what it stored along with the record. */
+  private static void misdirectNewRecord(PlanDraft draft, String node) {
+    write(draft);
+    draft.await(EventKind.STEPS_ENDED);
+    draft.addStep(
+        "damage-files",
+        TARGET,
+        node,
+        "damage",
+        FileDamage.MISDIRECT_RECORD,
+        "index",
+        NemesisCommand.DamageFiles.NEWEST);
+    draft.await(EventKind.STEPS_ENDED);
+    draft.addStep("kill", TARGET, node, DURATION, draft.randomMs(30, 150));
   }
 
   private static void rebuild(PlanDraft draft) {
@@ -473,6 +494,11 @@ final class Moves {
   private static void damageStore(PlanDraft draft, String word) {
     String node = draft.pickFollower();
     draft.addStep(word, TARGET, node);
+    if (word.equals("corrupt-store")) {
+      draft.await(EventKind.STEPS_ENDED);
+      draft.addStep("compare");
+      askWrongReplica(draft, node);
+    }
     draft.await(EventKind.STEPS_ENDED);
     draft.addStep("rebuild", TARGET, node);
   }
@@ -496,6 +522,7 @@ final class Moves {
     if (draft.dice.chance(35)) {
       draft.addStep("compare");
       draft.advanceTime(10, 50);
+      askWrongReplica(draft, node);
     }
     if (draft.dice.chance(70)) {
       draft.addStep("compact", TARGET, node);
@@ -504,6 +531,25 @@ final class Moves {
     if (draft.dice.chance(50)) {
       draft.addStep("rebuild", TARGET, draft.pickFollower());
     }
+  }
+
+  /** A replica answers as the leader, in place of the leader, or when it is asked by name. */
+  private static void askWrongReplica(PlanDraft draft, String node) {
+    draft.await(EventKind.STEPS_ENDED);
+    switch (draft.dice.between(1, 3)) {
+      case 1 -> draft.addStep("transfer-leadership", TARGET, node);
+      case 2 ->
+          draft.addStep(
+              "force-switch",
+              "name",
+              DegradeSwitch.STALE_READS,
+              "position",
+              "forced-on",
+              DURATION,
+              draft.randomDuration());
+      default -> draft.addStep("local-read", "node", node, "key", key(draft));
+    }
+    draft.advanceTime(100, 200);
   }
 
   static void wipe(PlanDraft draft, String node) {

@@ -18,20 +18,31 @@ final class Oracles {
 
   /** The symptoms of a run, with the gravest first. */
   static List<Symptom> judge(
-      RunResult result, List<FactRecord> facts, LossPreview preview, AlarmWatch alarms) {
+      RunResult result,
+      List<FactRecord> facts,
+      List<AnswerOracle.Answer> answers,
+      LossPreview preview,
+      AlarmWatch alarms) {
     return Stream.concat(
             Symptom.of(result, guaranteeChecks(result, facts)).stream(),
-            judge(facts, preview, alarms).stream())
+            judge(facts, answers, preview, alarms).stream())
         .sorted(Comparator.comparing(Symptom::kind))
         .toList();
   }
 
-  /** The symptoms that the facts alone prove; none if some facts are missing. */
-  static List<Symptom> judge(List<FactRecord> facts, LossPreview preview, AlarmWatch alarms) {
+  /**
+   * The symptoms that the facts and the answers to the probe prove; none if some facts are missing.
+   */
+  static List<Symptom> judge(
+      List<FactRecord> facts,
+      List<AnswerOracle.Answer> answers,
+      LossPreview preview,
+      AlarmWatch alarms) {
     if (facts.stream().anyMatch(record -> record.fact() instanceof Fact.FactsDropped)) {
       return List.of();
     }
     return Stream.of(
+            AnswerOracle.judge(facts, answers),
             CopyOracle.judge(facts),
             QuorumOracle.judge(facts),
             new LossOracle(facts).judge(preview),

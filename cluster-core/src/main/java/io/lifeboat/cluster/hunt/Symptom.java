@@ -22,6 +22,7 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
   public enum Kind {
     /** A check other than {@code recovers} is broken. */
     SAFETY,
+    WRONG_REPLICA_ANSWERED,
     REPAIR_COST_COPY,
     UNSAFE_DAMAGE,
     LOSS_MISCOUNTED,

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.AuditedCluster;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.concurrent.Closing;
 import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
 import io.lifeboat.cluster.fact.FactListener;
@@ -17,6 +18,7 @@ import io.lifeboat.cluster.scenario.RunResult;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.cluster.scenario.StepReport;
+import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,21 +54,28 @@ record TrialRunner(
     long beganNanos = System.nanoTime();
     RunResult result;
     Inspection.Answer answer;
+    List<AnswerOracle.Answer> probed;
     FactLog heard = new FactLog();
     StackTraceCollector.Capture watch = traces.startCapture();
     try (watch;
         HistoryWriter history = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES)) {
-      FactListener both =
-          record -> {
-            heard.onFact(record);
-            history.onFact(record);
-          };
       ClusterConfig config = scenario.config(plan.seed());
       AuditedCluster cluster = clusters.apply(config);
       try {
-        result =
-            new ScenarioRunner(_ -> new BorrowedCluster(cluster), limits)
-                .runWithDetails(scenario, config, both, !whole);
+        ClientPort port =
+            cluster instanceof ClientPort own ? own : ClientPort.unavailable(Phrase.EMPTY);
+        try (AnswerProbe probe = new AnswerProbe(port)) {
+          FactListener all =
+              record -> {
+                heard.onFact(record);
+                history.onFact(record);
+                probe.onFact(record);
+              };
+          result =
+              new ScenarioRunner(_ -> new BorrowedCluster(cluster), limits)
+                  .runWithDetails(scenario, config, all, !whole);
+          probed = probe.answers();
+        }
         answer = inspect(cluster, result, heard);
       } finally {
         Closing.within(limits.closeMs(), cluster::close);
@@ -76,7 +85,8 @@ record TrialRunner(
       throw e;
     }
     List<FactRecord> facts = Inspection.factsBefore(heard.after(0));
-    List<Symptom> symptoms = new ArrayList<>(Oracles.judge(result, facts, preview, alarms.get()));
+    List<Symptom> symptoms =
+        new ArrayList<>(Oracles.judge(result, facts, probed, preview, alarms.get()));
     symptoms.addAll(answer.symptoms());
     symptoms.addAll(watch.attributedTraces());
     boolean kept = !symptoms.isEmpty() || !watch.ambiguousTraces().isEmpty();

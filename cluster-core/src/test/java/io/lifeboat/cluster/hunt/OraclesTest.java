@@ -2,11 +2,13 @@ package io.lifeboat.cluster.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -17,6 +19,7 @@ import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -60,6 +63,7 @@ class OraclesTest {
   private static final Outcome REFUSED = new Outcome.Fail(FailReason.UNSAFE, "no");
 
   private final List<FactRecord> facts = new ArrayList<>();
+  private final List<AnswerOracle.Answer> answers = new ArrayList<>();
   private long announced = 100;
   private AlarmWatch alarms = AlarmWatch.NONE;
 
@@ -80,6 +84,46 @@ class OraclesTest {
 
     add(new Fact.FactsDropped(1));
     assertThat(found()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n2, 1, 2, true", "n1, 1, 2, false", "n2, -1, 2, false", "n2, 1, 1000, false"})
+  void outvotedReplicaMustAnswerNoClientUntilItAgreesAgain(
+      String node, long askedMs, long answeredMs, boolean isFinding) {
+    long at = outvoteN2();
+    addAt(at + 1_000_000, new Fact.ReplicasAgree(20, "a", List.of(N1, N2, N3)));
+
+    answers.add(
+        new AnswerOracle.Answer(new NodeId(node), at + askedMs * 1_000, at + answeredMs * 1_000));
+
+    assertThat(found()).isEqualTo(isFinding ? List.of(Kind.WRONG_REPLICA_ANSWERED) : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true", "true, false"})
+  void wrongReplicaThatIsAskedByNameMustSaySo(boolean saysSo, boolean isFinding) {
+    long at = outvoteN2();
+    addAt(
+        at + 1,
+        new Fact.CommandRequested(COMMAND, new OperatorCommand.LocalRead(N2, "k"), Actor.OPERATOR));
+    addAt(
+        at + 2,
+        new Fact.CommandCompleted(
+            COMMAND, new Outcome.Ok(new ReadAnswer("321", 5, N2, saysSo).toPhrase())));
+    addAt(at + 1_000_000, new Fact.NodeLevels(N1, 1, N1, 10, 10, 10));
+
+    assertThat(found()).isEqualTo(isFinding ? List.of(Kind.WRONG_REPLICA_ANSWERED) : List.of());
+  }
+
+  private long outvoteN2() {
+    List<DigestGroup> groups =
+        List.of(new DigestGroup("a", List.of(N1, N3)), new DigestGroup("b", List.of(N2)));
+    add(new Fact.ReplicasDiffer(10, groups, List.of(N2)));
+    return facts.getLast().atMicros();
+  }
+
+  private void addAt(long atMicros, Fact fact) {
+    facts.add(new FactRecord(facts.size() + 1, atMicros, FactRecord.CONDUCTOR, null, fact));
   }
 
   @Test
@@ -484,6 +528,8 @@ class OraclesTest {
   }
 
   private List<Kind> found() {
-    return Oracles.judge(facts, (_, _) -> announced, alarms).stream().map(Symptom::kind).toList();
+    return Oracles.judge(facts, answers, (_, _) -> announced, alarms).stream()
+        .map(Symptom::kind)
+        .toList();
   }
 }

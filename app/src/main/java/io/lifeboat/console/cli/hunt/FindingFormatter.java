@@ -24,6 +24,7 @@ final class FindingFormatter {
       case REPAIR_COST_QUORUM -> Text.of(HuntMsg.REPAIR_COST_QUORUM, evidence);
       case FALSE_QUARANTINE -> Text.of(HuntMsg.FALSE_QUARANTINE, evidence);
       case REFUSAL_HAD_EFFECT -> Text.of(HuntMsg.REFUSAL_HAD_EFFECT, evidence);
+      case WRONG_REPLICA_ANSWERED -> Text.of(HuntMsg.WRONG_REPLICA_ANSWERED, evidence);
       case SWITCH_CONTRADICTED -> Text.of(HuntMsg.SWITCH_CONTRADICTED, evidence);
       case FAILURE_UNANNOUNCED -> Text.of(HuntMsg.FAILURE_UNANNOUNCED, evidence);
       case STALE_ALARM -> Text.of(HuntMsg.STALE_ALARM, evidence);

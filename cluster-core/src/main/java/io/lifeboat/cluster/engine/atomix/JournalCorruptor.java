@@ -51,6 +51,9 @@ final class JournalCorruptor {
     if (command.index() > 0) {
       return command.index();
     }
+    if (command.index() == NemesisCommand.DamageFiles.NEWEST) {
+      return committedRecords(directory, 0).getLast().index();
+    }
     List<RecordLocations.Location> places = committedRecords(directory, committed);
     return places.get(new Random(seed).nextInt(places.size())).index();
   }

@@ -84,7 +84,9 @@ public final class PaxosCorruptor {
     if (slots.isEmpty()) {
       throw new ExplainedIOException(Explanation.NO_COMMITTED_RECORD.of());
     }
-    return slots.get(random.nextInt(slots.size()));
+    return asked == NemesisCommand.DamageFiles.NEWEST
+        ? decrees.lastKey()
+        : slots.get(random.nextInt(slots.size()));
   }
 
   private PaxosFile.RecordLocation recordOf(long slot) throws IOException {

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionException;
 
 /**
  * Changes bytes in the files of a node, whether it runs or not. The cluster's seed chooses the
- * record. The record is always a committed one, so that the damage matters.
+ * record. That record is always a committed one, so that the damage matters.
  */
 public final class DamageFiles extends Fault<NemesisCommand.DamageFiles> {
 
@@ -37,7 +37,7 @@ public final class DamageFiles extends Fault<NemesisCommand.DamageFiles> {
             .releasedAs(NemesisCommand.DamageFiles.class, FaultKind.FILES)
             .in(Family.DATA)
             .takes(
-                Parameter.whole("index", 0, Parameter.UNLIMITED, 0),
+                Parameter.whole("index", NemesisCommand.DamageFiles.NEWEST, Parameter.UNLIMITED, 0),
                 Parameter.whole("bits", 0, 64, 1))
             .when(Precondition.MEMBER, Precondition.INTACT_MAJORITY)
             .needs(FaultCapability.KNOWN_FILES, FaultCapability.LOCAL_FILES)
