@@ -141,7 +141,7 @@ public final class Launcher {
     if (options.start() instanceof Serve serve) {
       boolean ran =
           new HeadlessConsole(serve.http(), serve.news(), serve.problems())
-              .run(new EmbeddedCluster(clusterConfig(options)), recordings, directories.data());
+              .run(createCluster(clusterConfig(options), options), recordings, directories.data());
       return ran ? ExitCode.INTERRUPTED : ExitCode.NOT_STARTED;
     }
     if (options.start() instanceof ConsoleOptions.InShell shell) {
@@ -175,6 +175,10 @@ public final class Launcher {
         theme(options.theme()));
   }
 
+  private static EmbeddedCluster createCluster(ClusterConfig config, ConsoleOptions options) {
+    return options.records() ? new EmbeddedCluster(config) : EmbeddedCluster.unrecorded(config);
+  }
+
   private static ClusterConfig clusterConfig(ConsoleOptions options) {
     boolean named = options.operator() != null && !options.operator().isBlank();
     Access access =
@@ -190,7 +194,7 @@ public final class Launcher {
     return new ConsoleApplication.StartupOptions(
         options.start() instanceof JoinExercise join
             ? _ -> new JoinedExercise(join.target())
-            : EmbeddedCluster::new,
+            : config -> createCluster(config, options),
         clusterConfig(options),
         choice == null ? null : choice.drill(),
         choice == null ? 0 : choice.seed(),

@@ -59,6 +59,7 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   private static final long HISTORY_BYTES = 256L * 1024 * 1024;
 
   private final ClusterConfig config;
+  private final boolean isRecorded;
   private final FactPump facts;
   private final BusyMachineMonitor busyMachine;
   private final CommandAudit audit;
@@ -74,7 +75,17 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
 
   /** Creates a cluster that has not started. {@link #start} opens its files and ports. */
   public EmbeddedCluster(ClusterConfig config) {
+    this(config, true);
+  }
+
+  /** The same, but it writes no recording into a data directory, and deletes none there. */
+  public static EmbeddedCluster unrecorded(ClusterConfig config) {
+    return new EmbeddedCluster(config, false);
+  }
+
+  private EmbeddedCluster(ClusterConfig config, boolean isRecorded) {
     this.config = config;
+    this.isRecorded = isRecorded;
     this.facts = new FactPump(config.hosting().placement() != Placement.THREADS);
     this.busyMachine = new BusyMachineMonitor(facts);
     facts.subscribe(busyMachine);
@@ -204,7 +215,7 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
 
   /** Writes the facts of this run next to the nodes' files, if these outlast the program. */
   private void startHistoryFile(DataDirectory data) {
-    if (data.isTemporary()) {
+    if (!isRecorded || data.isTemporary()) {
       return;
     }
     try {

@@ -128,6 +128,33 @@ class ServeProcessTest {
   }
 
   @Test
+  void unrecordedRunAddsNoRecordingAndKeepsEarlierOnes() throws Exception {
+    Path data = home.resolve("data");
+    Path history = Files.createDirectories(data.resolve("history"));
+    Files.writeString(data.resolve("lifeboat-cluster.properties"), "nodes=1\n");
+    List<Path> earlier = new ArrayList<>();
+    for (int day = 10; day < 22; day++) {
+      earlier.add(
+          Files.writeString(
+              history.resolve("run-202601" + day + "-000000-000.jsonl"),
+              "{\"fact\":{\"kind\":\"tolerance-changed\",\"level\":\"LOW\"}}\n"));
+    }
+
+    start(List.of(), "--no-recording", "--data=" + data);
+    serve.destroy();
+    serve.waitFor();
+
+    try (Stream<Path> files = Files.walk(home)) {
+      assertThat(files.filter(file -> file.toString().matches(".*\\.(jsonl|lifeboat)")))
+          .containsExactlyInAnyOrderElementsOf(earlier);
+    }
+    assertThat(data.resolve("lifeboat-cluster.properties"))
+        .as("an old directory has its level only in a recording")
+        .content()
+        .contains("tolerance=low");
+  }
+
+  @Test
   void stalledClientsBlockNoOtherUpToLimit() throws Exception {
     // Without time limits, a write can only succeed while the others still stall.
     start(List.of("-Dsun.net.httpserver.maxReqTime=-1", "-Dsun.net.httpserver.maxRspTime=-1"));
