@@ -9,7 +9,7 @@ wants_window() { # ARGUMENTS...: no subcommand, or one that opens windows; and n
   done
   while [ $# -gt 0 ]; do
     case $1 in
-      --verbose | --processes | --flush-on-commit | --no-recording | --*=*) shift ;;
+      --verbose | --processes | --flush-on-commit | --no-flush | --no-recording | --*=*) shift ;;
       -*) shift && [ $# -gt 0 ] && shift || return 0 ;; # an option and its value
       drill) [ "${2:-}" != check ] && [ "${2:-}" != rehearse ] && return 0 || return 1 ;;
       open | present | instruct | join | smoke | bench | gallery) return 0 ;;

@@ -83,7 +83,7 @@ final class SessionManager {
             : null;
     ClusterConfig config;
     if (from == null) {
-      config = fits == null ? ownConfig : config(fits, seed);
+      config = fits == null ? NewClusterSettings.temporary(ownConfig) : config(fits, seed);
     } else {
       ClusterConfig was = from.config(fits == null ? options.config().seed() : seed);
       config = fits == null ? was : was.withPolicy(config(fits, seed).policy());

@@ -16,6 +16,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.DataOption;
 import io.lifeboat.console.cli.common.EngineOptions;
+import io.lifeboat.console.cli.common.FlushOptions;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.OptionValues;
@@ -58,8 +59,7 @@ final class ClusterOptions {
   @Option(names = "--seed", paramLabel = "N", description = "${cli.option-seed}")
   private long seed;
 
-  @Option(names = "--flush-on-commit", arity = "0", description = "${cli.option-flush-on-commit}")
-  private boolean flushOnCommit;
+  @Mixin private final FlushOptions flush = new FlushOptions();
 
   @Option(names = "--segment-kb", paramLabel = "KIB", description = "${cli.option-segment-kb}")
   @Range(min = ClusterConfig.MIN_SEGMENT_KB, max = ClusterConfig.MAX_SEGMENT_KB)
@@ -154,7 +154,7 @@ final class ClusterOptions {
         .withTimeouts(electionTimeoutMs, heartbeat)
         .withWorkload(WorkloadSettings.SHOP)
         .withDataDirectory(stored.directory())
-        .withFlushOnCommit(flushOnCommit)
+        .withFlushOnCommit(flush.flushes(data != null, false))
         .withSegmentKb(segmentKb)
         .withTolerance(tolerance == null ? stored.toleranceOr(ToleranceLevel.MEDIUM) : tolerance)
         .withHosting(hosts)

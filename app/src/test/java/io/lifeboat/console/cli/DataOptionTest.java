@@ -9,6 +9,7 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.storage.datadir.StoredCluster;
 import io.lifeboat.console.OpenFileRules;
+import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.Terminal;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(OpenFileRules.class)
 @Tag("integration")
@@ -80,6 +82,19 @@ class DataOptionTest {
         .containsExactly(ToleranceLevel.MEDIUM, ToleranceLevel.LOW, ToleranceLevel.HIGH);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "nodes=3\n", HIGH_PAXOS})
+  void keptDirectoryFlushesUnlessTurnedOff(String stored) throws IOException {
+    note(stored);
+
+    open();
+    open("--no-flush");
+
+    assertThat(opened).map(ClusterConfig::flushOnCommit).containsExactly(true, false);
+    assertThat(NewClusterSettings.temporary(opened.getFirst()).flushOnCommit()).isFalse();
+    assertThat(open("--no-flush", "--flush-on-commit")).isEqualTo(ExitCode.USAGE);
+  }
+
   @Test
   void readsEditedPropertiesOrReportsError() throws IOException {
     Path file = note("");
@@ -105,10 +120,13 @@ class DataOptionTest {
             .toString();
 
     CommandRun first = CommandRun.of("run", scenario, "--data", "" + data, "--tolerance", "high");
-    CommandRun second = CommandRun.of("run", scenario, "--data", "" + data);
+    Path report = folder.resolve("report.json");
+    CommandRun second =
+        CommandRun.of("run", scenario, "--data", "" + data, "--report", "" + report);
 
     assertThat(first.code()).as(first.output()).isZero();
     assertThat(second.code()).as(second.output()).isZero();
+    assertThat(report).content().containsPattern("\"flushOnCommit\" ?: ?true");
     assertThat(StoredCluster.read(data))
         .contains(new StoredCluster(1, EngineKind.ATOMIX, ToleranceLevel.HIGH));
   }

@@ -137,7 +137,7 @@ public record Scenario(
 
   /** Returns a copy for another kind of cluster. */
   public Scenario on(EngineKind other, Hosting where) {
-    return with(nodes, tolerance, policy, other, where);
+    return with(nodes, tolerance, policy, other, where, flushOnCommit);
   }
 
   /** The checks, with the algorithm's own safety properties substituted for those that it lacks. */
@@ -165,12 +165,17 @@ public record Scenario(
 
   /** Returns a copy with a cluster of this tolerance level and size. */
   public Scenario at(ToleranceLevel level, int size) {
-    return with(size, level, policy, engine, hosting);
+    return with(size, level, policy, engine, hosting, flushOnCommit);
   }
 
   /** Returns a copy with another policy, such as the path of a file next to the scenario. */
   public Scenario withPolicy(@Nullable String other) {
-    return with(nodes, tolerance, other, engine, hosting);
+    return with(nodes, tolerance, other, engine, hosting, flushOnCommit);
+  }
+
+  /** Returns a copy whose nodes do, or do not, flush a write before they acknowledge it. */
+  public Scenario withFlushOnCommit(boolean flush) {
+    return with(nodes, tolerance, policy, engine, hosting, flush);
   }
 
   private Scenario with(
@@ -178,7 +183,8 @@ public record Scenario(
       ToleranceLevel tolerance,
       @Nullable String policy,
       EngineKind engine,
-      Hosting hosting) {
+      Hosting hosting,
+      boolean flushOnCommit) {
     return new Scenario(
         name,
         description,

@@ -26,7 +26,7 @@ public record NewClusterSettings(
         engine,
         state.members().voters().size(),
         wantsProcesses || (deployment.placement() != Placement.THREADS && !engine.isExternal()),
-        deployment.isSecure(),
+        state.degradation().tolerance() == ToleranceLevel.HIGH,
         state.electionTimeoutMs());
   }
 
@@ -37,12 +37,18 @@ public record NewClusterSettings(
         electionTimeoutMs == before.electionTimeoutMs()
             ? before.heartbeatMs()
             : electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT;
-    return withTolerance(before)
+    return temporary(withTolerance(before))
         .withEngine(engine)
         .withHosting(processes && !engine.isExternal() ? separate : Hosting.THREADS)
         .withSize(nodes)
-        .withTimeouts(electionTimeoutMs, heartbeatMs)
-        .withDataDirectory(null);
+        .withTimeouts(electionTimeoutMs, heartbeatMs);
+  }
+
+  /** A cluster like this one in a temporary directory, without the flushes of a kept one. */
+  public static ClusterConfig temporary(ClusterConfig config) {
+    return config.dataDirectory() == null
+        ? config
+        : config.withDataDirectory(null).withFlushOnCommit(false);
   }
 
   private ClusterConfig withTolerance(ClusterConfig before) {

@@ -18,6 +18,7 @@ import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
 import io.lifeboat.console.cli.common.EngineOptions;
 import io.lifeboat.console.cli.common.ExitCode;
+import io.lifeboat.console.cli.common.FlushOptions;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.InterruptHandler;
 import io.lifeboat.console.cli.common.Logging;
@@ -67,6 +68,8 @@ public final class RunCommand extends BaseCommand {
   @Option(names = "--data", paramLabel = "DIR", description = "${cli.option-data}")
   private @Nullable String data;
 
+  @Mixin private final FlushOptions flush = new FlushOptions();
+
   @Option(names = "--report", paramLabel = "FILE", description = "${cli.option-report}")
   private @Nullable String reportName;
 
@@ -112,7 +115,9 @@ public final class RunCommand extends BaseCommand {
     Logging.applyVerbosity(verbose);
     EngineKind askedEngine = engine.asked();
     FileChecker.Options options =
-        written -> ScenarioFinder.apply(written, hosting, data, askedEngine, tolerance);
+        written ->
+            ScenarioFinder.apply(written, hosting, data, askedEngine, tolerance)
+                .withFlushOnCommit(flush.flushes(data != null, written.flushOnCommit()));
     WrittenFile file = ScenarioFinder.find(scenarioArgument);
     FileChecker checker = new FileChecker(terminal, messages);
     if (check) {

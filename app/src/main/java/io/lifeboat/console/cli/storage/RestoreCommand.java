@@ -90,6 +90,7 @@ public final class RestoreCommand extends BaseCommand {
           ClusterConfig.defaults(anySeed())
               .withSize(nodes)
               .withDataDirectory(directory)
+              .withFlushOnCommit(true)
               .withTolerance(
                   ToleranceLevel.MEDIUM) // the console's default, which the directory keeps
               .withWorkload(WorkloadSettings.DEFAULT.withEnabled(false));

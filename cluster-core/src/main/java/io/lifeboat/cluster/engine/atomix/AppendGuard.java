@@ -60,6 +60,8 @@ final class AppendGuard {
 
   CompletableFuture<AppendResponse> append(AppendRequest request) {
     CompletableFuture<AppendResponse> answer = handle(request);
+    // The leader counts this node's copy as soon as it has the answer.
+    log.flushUpTo(log.writer().getLastIndex());
     context.configurations().syncEngineAndRole();
     return answer;
   }

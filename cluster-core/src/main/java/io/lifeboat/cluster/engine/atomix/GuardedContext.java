@@ -194,6 +194,7 @@ final class GuardedContext extends RaftContext {
   public long setCommitIndex(long index) {
     configurations.beforeCommit(index);
     if (index > getCommitIndex()) {
+      getLog().flushUpTo(index); // a leader counts its own copy
       acknowledged.recordCommit(new AcknowledgedState.Commit(index, logMonitor.termAt(index)));
     }
     return super.setCommitIndex(index);

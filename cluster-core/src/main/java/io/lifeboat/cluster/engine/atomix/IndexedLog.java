@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine.atomix;
 
+import com.google.common.collect.Iterables;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
 import io.atomix.protocols.raft.storage.log.RaftLogWriter;
@@ -9,8 +10,11 @@ import io.atomix.storage.journal.JournalReader;
 import io.atomix.storage.journal.JournalSegment;
 import io.atomix.storage.journal.SegmentedJournal;
 import io.lifeboat.cluster.engine.DiskMonitor;
+import io.lifeboat.cluster.storage.datadir.DurableFile;
 import io.lifeboat.cluster.storage.datadir.FileLease;
 import io.lifeboat.cluster.storage.journal.SegmentFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +39,12 @@ final class IndexedLog extends RaftLog {
   private long keptIndex;
 
   private volatile boolean lacksKeptEntries;
+
+  /** The entries up to this index are on disk. An earlier process may have flushed none. */
+  private long flushedIndex;
+
+  /** The first index of the last segment whose name is on disk. */
+  private long flushedSegment;
 
   /** Decides what follows from a damaged record. */
   interface Verifier {
@@ -122,11 +132,34 @@ final class IndexedLog extends RaftLog {
     }
   }
 
+  /**
+   * Returns when the entries up to this index may be acknowledged. The engine accepts the setting
+   * {@code flushOnCommit}, but flushes only a segment that is full.
+   */
+  void flushUpTo(long index) {
+    if (!flushOnCommit || index <= flushedIndex) {
+      return;
+    }
+    long segment = Iterables.getLast(journal.segments()).index();
+    try (var _ = disk.startWrite()) {
+      writer.flush();
+      if (segment != flushedSegment) {
+        DurableFile.syncDirectory(directory);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    flushedIndex = writer.getLastIndex();
+    flushedSegment = segment;
+  }
+
   private void notifyAppended(Indexed<RaftLogEntry> entry) {
     listeners.forEach(listener -> listener.onAppended(entry));
   }
 
   private void notifyRemoved() {
+    flushedIndex = Math.min(flushedIndex, writer.getLastIndex());
+    flushedSegment = 0;
     listeners.forEach(listener -> listener.onTrimmedTo(firstIndex(), writer.getLastIndex()));
   }
 
@@ -231,13 +264,6 @@ final class IndexedLog extends RaftLog {
       lacksKeptEntries = appended.index() < keptIndex;
       notifyAppended(new Indexed<>(appended.index(), entry, appended.size()));
       return appended;
-    }
-
-    @Override
-    public void commit(long index) {
-      try (var _ = flushOnCommit ? disk.startWrite() : null) {
-        super.commit(index);
-      }
     }
 
     @Override

@@ -57,6 +57,10 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
   private final List<Fact> facts = new CopyOnWriteArrayList<>();
 
   LoneFollower(Path directory, SwitchName... off) throws IOException {
+    this(directory, CONFIG, off);
+  }
+
+  LoneFollower(Path directory, ClusterConfig config, SwitchName... off) throws IOException {
     this.directory = directory;
     tcp = TcpEndpoints.open(CONFIG.nodes());
     ClusterNetwork network =
@@ -65,7 +69,7 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
         new AtomixNode(
             new NodeSetup(
                 NODE,
-                CONFIG,
+                config,
                 network,
                 tcp,
                 directory,
