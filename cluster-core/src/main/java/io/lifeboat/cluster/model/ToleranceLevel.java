@@ -50,9 +50,14 @@ public enum ToleranceLevel {
     return this == MEDIUM || this == HIGH;
   }
 
-  /** Whether connections are protected and commands audited. */
+  /** Whether commands are audited, and even connections within one machine are protected. */
   public boolean isSecure() {
     return this == HIGH;
+  }
+
+  /** Whether nodes use TLS with pinned certificates. On a real network, they always do. */
+  public boolean usesTls(Placement placement) {
+    return isSecure() || placement == Placement.HOSTS;
   }
 
   /** Always true. Kept for compatibility. */

@@ -13,11 +13,13 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Gives all endpoints their credentials while the tolerance level is high, and reports refusals.
- * Runs on the conductor's thread.
+ * Gives all endpoints their credentials while the cluster uses TLS, and reports refusals. Runs on
+ * the conductor's thread.
  */
 public final class SecurityPolicy {
   private static final long REPEAT_MICROS = 30_000_000;
@@ -33,6 +35,7 @@ public final class SecurityPolicy {
   private final ClusterContext context;
   private final AddressBook book;
   private final Map<Fact.ConnectionRefused, Long> reportedMicros = new HashMap<>();
+  private final Map<NodeId, Credentials> credentialsAtStart = new ConcurrentHashMap<>();
   private Fact.Certificates reported = NONE;
   private boolean enabled;
   private long changedMicros;
@@ -74,7 +77,15 @@ public final class SecurityPolicy {
   public void onNodeStarting(NodeId node) throws IOException {
     if (enabled) {
       book.enrol(node);
+      credentialsAtStart.put(node, book.credentialsOf(node));
+    } else {
+      credentialsAtStart.remove(node);
     }
+  }
+
+  /** What protects a starting node until {@link #distribute}. Callable from any thread. */
+  public @Nullable Credentials credentialsAtStart(NodeId node) {
+    return credentialsAtStart.get(node);
   }
 
   public void change(Change change) throws IOException {

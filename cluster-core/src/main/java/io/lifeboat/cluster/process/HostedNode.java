@@ -73,6 +73,7 @@ final class HostedNode implements LeaderListener {
     faults =
         new RemoteFaults((number, passage) -> console.send(new FromNode.MayPass(number, passage)));
     network.applyNetworkMap(self, open.map(), faults);
+    setCredentials(open.credentials());
     ClusterContext context =
         new ClusterContext(
             config, console, DataDirectory.ofParent(Path.of(open.root())), tcp, network, thread);

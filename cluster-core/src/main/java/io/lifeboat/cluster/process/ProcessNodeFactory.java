@@ -16,6 +16,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeFactory;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.NodeHandle.WipeRequest;
+import io.lifeboat.cluster.node.SecurityPolicy;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
@@ -44,7 +45,7 @@ public final class ProcessNodeFactory implements NodeFactory {
   private final LeaderListener leaders;
   private final Predicate<SwitchName> isOn;
   private final StartCheck check;
-  private final Consumer<Fact.ConnectionRefused> refusals;
+  private final SecurityPolicy security;
   private final long originNanos;
   private final Map<Host, RemoteMachine> hosts = new ConcurrentHashMap<>();
   private final Map<NodeId, Machine> filesAt = new ConcurrentHashMap<>();
@@ -65,12 +66,12 @@ public final class ProcessNodeFactory implements NodeFactory {
       LeaderListener leaders,
       Predicate<SwitchName> isOn,
       StartCheck check,
-      Consumer<Fact.ConnectionRefused> refusals) {
+      SecurityPolicy security) {
     this.context = context;
     this.leaders = leaders;
     this.isOn = isOn;
     this.check = check;
-    this.refusals = refusals;
+    this.security = security;
     int cores = Runtime.getRuntime().availableProcessors();
     this.starts = new Semaphore(Math.max(cores, Quorum.of(context.config.size())), true);
     this.originNanos = System.nanoTime() - context.facts.nowMicros() * 1_000;
@@ -124,7 +125,8 @@ public final class ProcessNodeFactory implements NodeFactory {
       throw new StartCheck.DamagedFilesException(Explanation.HOST_KEPT_NOTHING.of());
     }
     filesAt.put(handle.node(), machine);
-    NodeChannel channel = new NodeChannel(handle.node(), machine, context, leaders, refusals);
+    NodeChannel channel =
+        new NodeChannel(handle.node(), machine, context, leaders, security::onConnectionRefused);
     RemoteNodeProcess process = RemoteNodeProcess.of(context.engine, channel, machine);
     // Without its own scan, such a node would drop damage that happens while its process starts.
     boolean scansItself =
@@ -141,7 +143,8 @@ public final class ProcessNodeFactory implements NodeFactory {
             handle.tookPart(),
             wipe,
             cause,
-            networkMap()));
+            networkMap(),
+            security.credentialsAtStart(handle.node())));
     try {
       context.network.updateAddress(
           handle.node(),

@@ -20,6 +20,7 @@ sealed interface ToNode {
    * The first message. The origin is the start of the run on the node's monotonic clock.
    *
    * @param seenAs the address that the binding's host has for the console
+   * @param credentials they apply before the node handles any message; null without TLS
    */
   record Open(
       NodeId node,
@@ -32,7 +33,8 @@ sealed interface ToNode {
       boolean tookPart,
       NodeHandle.@Nullable WipeRequest wipe,
       @Nullable CommandId cause,
-      NetworkMap map)
+      NetworkMap map,
+      @Nullable Credentials credentials)
       implements ToNode {}
 
   /** A better estimate of the origin. */

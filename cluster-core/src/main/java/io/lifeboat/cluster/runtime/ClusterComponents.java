@@ -209,9 +209,7 @@ final class ClusterComponents {
           new LocalNodeFactory(
               context, (EmbeddedEngine) context.engine, leaders, switchesOn::contains, check);
     } else {
-      this.nodes =
-          new ProcessNodeFactory(
-              context, leaders, switchesOn::contains, check, security::onConnectionRefused);
+      this.nodes = new ProcessNodeFactory(context, leaders, switchesOn::contains, check, security);
     }
     this.processes = new NodeProcesses(context, faults, nodes, security, digests::forget);
     RollingRestart rollingRestart = new RollingRestart(context, processes);

@@ -83,7 +83,8 @@ final class ClusterConductor implements AutoCloseable {
     threads.conductor.execute(() -> {
       try {
         components.security.setEnabled(
-            config.tolerance().isSecure() && !config.engine().isExternal());
+            config.tolerance().usesTls(config.hosting().placement())
+                && !config.engine().isExternal());
         components.context.data.storeTolerance(config.tolerance());
         if (components.context.data.hasBackupSchedule()) {
           components.switchesOn.add(SwitchName.SCHEDULED_BACKUP);

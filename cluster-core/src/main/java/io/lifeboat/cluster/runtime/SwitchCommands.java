@@ -50,7 +50,7 @@ record SwitchCommands(
           yield Outcomes.fail(FailReason.WRONG_STATE, fixed.get());
         }
         try {
-          security.setEnabled(level.isSecure());
+          security.setEnabled(level.usesTls(context.config.hosting().placement()));
         } catch (IOException e) {
           yield Outcomes.fail(FailReason.UNSAFE, Outcomes.reasonOf(e));
         }

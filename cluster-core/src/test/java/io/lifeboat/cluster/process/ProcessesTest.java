@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Algorithm;
@@ -14,6 +15,7 @@ import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.FactWatch;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,6 +32,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Timeout(600)
 @EnabledOnOs(OS.LINUX)
@@ -117,6 +121,27 @@ class ProcessesTest {
       run.ok(new NemesisCommand.HealAll(""));
 
       run.assertNothingIsLost();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Algorithm.class)
+  void hostRefusesStrangerAtEveryLevel(Algorithm algorithm) throws IOException {
+    List<String> agent = JavaCommand.of(Agent.class, "agent", 160 << 20);
+    Hosting hosting =
+        Hosting.on(List.of(new Host("a", "127.0.0.1", freePort() - 1, agent, List.of())));
+    NemesisCommand stranger = new NemesisCommand.CauseHazard(NodeId.of(1), Hazard.STRANGER, 0, 0);
+    String refusal = Explanation.STRANGER_REFUSED.with(NodeId.of(1));
+
+    try (Driven run =
+        new Driven(Driven.three().withSize(1).withAlgorithm(algorithm).withHosting(hosting))) {
+      assertThat(run.outcome(stranger).detail()).isEqualTo(refusal);
+      for (ToleranceLevel level : List.of(ToleranceLevel.values()).reversed()) {
+        run.ok(new SwitchCommand.SetTolerance(level));
+        run.served();
+        assertThat(run.outcome(stranger).detail()).as("at %s", level).isEqualTo(refusal);
+      }
+      assertThat(run.facts.all(Fact.Certificates.class)).noneMatch(f -> f.all().isEmpty());
     }
   }
 

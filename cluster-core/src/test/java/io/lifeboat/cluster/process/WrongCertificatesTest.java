@@ -117,8 +117,18 @@ class WrongCertificatesTest {
             false,
             null,
             null,
-            new NetworkMap(Set.of(), Set.of(), Set.of(), Set.of())));
+            new NetworkMap(Set.of(), Set.of(), Set.of(), Set.of()),
+            new Credentials(OF_NODE, Map.of(), 0)));
     port = ((FromNode.Opened) fromNode.take()).port();
+    TcpEndpoints plain = TcpEndpoints.open(PEER, Binding.LOOPBACK);
+    try {
+      assertThat(request(plain))
+          .as("before any further message")
+          .isInstanceOf(RefusedException.class);
+      assertThat(fromNode.take()).isInstanceOf(FromNode.Observed.class);
+    } finally {
+      plain.close().join();
+    }
     assertThat(call(new Case("right", OF_NODE, OF_PEER, 0, NODE, RefusalReason.EXPIRED)))
         .isInstanceOf(MessagingException.NoRemoteHandler.class);
   }
@@ -179,20 +189,23 @@ class WrongCertificatesTest {
       send(new ToNode.Ask(1, new NodeRequest.Ping()));
       assertThat(fromNode.take()).isInstanceOf(FromNode.Answer.class);
       long start = System.nanoTime();
-      Throwable error =
-          peer.get(PEER)
-              .request(
-                  Address.from(Binding.LOOPBACK.host(), port),
-                  "none",
-                  new byte[0],
-                  Driven.PATIENCE.toMillis(),
-                  Runnable::run)
-              .handle((answer, failure) -> failure)
-              .get();
+      Throwable error = request(peer);
       LOG.warn("{}: answered after {} ms", with, (System.nanoTime() - start) / 1_000_000);
       return error;
     } finally {
       peer.close().join();
     }
+  }
+
+  private Throwable request(TcpEndpoints peer) throws Exception {
+    return peer.get(PEER)
+        .request(
+            Address.from(Binding.LOOPBACK.host(), port),
+            "none",
+            new byte[0],
+            Driven.PATIENCE.toMillis(),
+            Runnable::run)
+        .handle((answer, failure) -> failure)
+        .get();
   }
 }

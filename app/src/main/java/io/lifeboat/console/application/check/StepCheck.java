@@ -61,7 +61,7 @@ final class StepCheck {
   private boolean lacksSecurity(Step step, @Nullable Command command) {
     return command != null
         && isExpectedToWork(step)
-        && !level.isSecure()
+        && !level.usesTls(placement)
         && CommandType.of(command).description().requires(Description.Precondition.TLS);
   }
 

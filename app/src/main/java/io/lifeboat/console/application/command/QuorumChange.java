@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.ObservedNode;
 import java.time.Duration;
@@ -105,7 +106,8 @@ record QuorumChange(Effect effect, Topology after) {
 
   /** Without encryption, no certificate is refused. */
   static boolean endsEncryption(ToleranceLevel level, ConsoleState state) {
-    return level != ToleranceLevel.HIGH && state.run().deployment().isSecure();
+    DeploymentState deployment = state.run().deployment();
+    return deployment.isSecure() && !level.usesTls(deployment.placement());
   }
 
   private static QuorumChange asDescribed(Command command, Topology topology, ConsoleState state) {

@@ -157,6 +157,18 @@ class TraineesPictureTest {
   }
 
   @Test
+  void lowerLevelDoesNotEndEncryptionBetweenHosts() {
+    ConsoleState state =
+        withoutContact(allLinks())
+            .add(new Fact.NodesHosted(Map.of(NodeId.of(1), "a")))
+            .fold()
+            .state();
+
+    assertThat(preview(new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM), state))
+        .doesNotContain("no longer encrypted", "the quorum holds");
+  }
+
+  @Test
   void marginRecoversWhenLeaderHearsNodeAgain() {
     Facts facts = healthy();
     report(facts, 1, 5, Set.of(5), 900);

@@ -20,6 +20,7 @@ import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.deployment.DeploymentPanel;
 import io.lifeboat.console.ui.kit.panel.Page;
 import io.lifeboat.console.ui.kit.panel.Panel;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,8 @@ public final class SecurityPage extends DeploymentPanel {
           DeploymentMsg.CONNECTIONS);
   private static final String EXPIRE_ALL = "expire-all";
   private static final Command ENCRYPT = new SwitchCommand.SetTolerance(ToleranceLevel.HIGH);
+  private static final SwitchCommand.SetTolerance DECRYPT =
+      new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM);
 
   private SecurityPage(ViewContext context) {
     super(context, ID, MaterialDesignS.SHIELD_LOCK_OUTLINE, COLUMNS);
@@ -65,7 +68,13 @@ public final class SecurityPage extends DeploymentPanel {
     Stream.concat(state.members().all().stream().sorted(), Stream.of(NodeId.CLIENT))
         .forEach(owner -> rows.put(owner, DeploymentRows.identity(state, owner)));
     showNodes(
-        Text.of(DeploymentMsg.SECURE), rows, Text.of(DeploymentMsg.ROLE_COURTESY, roleName()));
+        Text.of(isAlwaysOn(state) ? DeploymentMsg.SECURE_BETWEEN_HOSTS : DeploymentMsg.SECURE),
+        rows,
+        Text.of(DeploymentMsg.ROLE_COURTESY, roleName()));
+  }
+
+  private static boolean isAlwaysOn(ConsoleState state) {
+    return DECRYPT.level().usesTls(state.run().deployment().placement());
   }
 
   private DeploymentMsg roleName() {
@@ -87,27 +96,34 @@ public final class SecurityPage extends DeploymentPanel {
   protected List<ActionItem> actionsFor(NodeId node) {
     Actions actions = context.actions();
     ActionItem expire = actions.fault(CommandKind.EXPIRE_CERTIFICATE, node);
-    ActionItem decrypt =
-        actions.item("turn-off-encryption", new SwitchCommand.SetTolerance(ToleranceLevel.MEDIUM));
-    return List.of(
-        actions.item("renew-certificates", new OperatorCommand.RenewCertificates()),
-        expire,
-        new ActionItem(
-            EXPIRE_ALL,
-            Text.of(DeploymentMsg.ACTION_EXPIRE_ALL),
-            expire.command(),
-            expire.refusal(),
-            Text.of(DeploymentMsg.PREVIEW_EXPIRE_ALL, Hazard.EXPIRE_CERTIFICATE.usualSeconds())),
-        actions.fault(CommandKind.REPLACE_KEY, node),
-        actions.fault(CommandKind.SKEW_CLOCK, node),
-        actions.fault(CommandKind.STRANGER, node),
-        new ActionItem(
-            decrypt.id(),
-            Text.of(DeploymentMsg.SECURITY_TURN_OFF),
-            decrypt.command(),
-            decrypt.refusal(),
-            Wording.joinSentences(
-                Text.of(DeploymentMsg.SECURITY_TURN_OFF_MEANS), decrypt.preview())));
+    List<ActionItem> items =
+        new ArrayList<>(
+            List.of(
+                actions.item("renew-certificates", new OperatorCommand.RenewCertificates()),
+                expire,
+                new ActionItem(
+                    EXPIRE_ALL,
+                    Text.of(DeploymentMsg.ACTION_EXPIRE_ALL),
+                    expire.command(),
+                    expire.refusal(),
+                    Text.of(
+                        DeploymentMsg.PREVIEW_EXPIRE_ALL,
+                        Hazard.EXPIRE_CERTIFICATE.usualSeconds())),
+                actions.fault(CommandKind.REPLACE_KEY, node),
+                actions.fault(CommandKind.SKEW_CLOCK, node),
+                actions.fault(CommandKind.STRANGER, node)));
+    if (!isAlwaysOn(context.display().latest())) {
+      ActionItem decrypt = actions.item("turn-off-encryption", DECRYPT);
+      items.add(
+          new ActionItem(
+              decrypt.id(),
+              Text.of(DeploymentMsg.SECURITY_TURN_OFF),
+              decrypt.command(),
+              decrypt.refusal(),
+              Wording.joinSentences(
+                  Text.of(DeploymentMsg.SECURITY_TURN_OFF_MEANS), decrypt.preview())));
+    }
+    return items;
   }
 
   @Override
