@@ -69,7 +69,7 @@ for /f "tokens=1,2 delims=:/" %%h in ("%PROXY%") do (set "PROXY_HOST=%%h" & set 
 if not defined PROXY_PORT set "PROXY_PORT=1080"
 set "DIRECT=localhost"
 if defined no_proxy set "DIRECT=%no_proxy: =%"
-set MAVEN_OPTS=-Daether.connector.http.useSystemProperties=true -Dhttps.proxyHost=%PROXY_HOST% -Dhttps.proxyPort=%PROXY_PORT% "-Dhttp.nonProxyHosts=*%DIRECT:,=|*%" %MAVEN_OPTS%
+set MAVEN_OPTS=-Daether.transport.apache.useSystemProperties=true -Dhttps.proxyHost=%PROXY_HOST% -Dhttps.proxyPort=%PROXY_PORT% "-Dhttp.nonProxyHosts=*%DIRECT:,=|*%" %MAVEN_OPTS%
 exit /b 0
 
 :window

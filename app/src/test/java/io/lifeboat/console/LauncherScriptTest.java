@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -16,7 +19,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -370,6 +376,70 @@ class LauncherScriptTest {
     Map<String, String> variables =
         Map.of("https_proxy", proxy, "no_proxy", direct, "NO_PROXY", "");
     assertThat(run(variables, "format").text()).contains(flags).doesNotContain("secret");
+  }
+
+  /** Maven has renamed the property before. The proxy refuses, so nothing leaves the machine. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void realMavenAsksTheProxy(boolean withPropertyOfWindows) throws Exception {
+    String cmd = Files.readString(Path.of("..", "lifeboat.cmd"));
+    Matcher property = Pattern.compile("-Daether\\S+").matcher(cmd);
+    assertThat(property.find()).isTrue();
+    script(
+        root.resolve("mvnw"),
+        (withPropertyOfWindows
+                ? "MAVEN_OPTS=\"" + property.group() + " ${MAVEN_OPTS#-Daether* }\"\n"
+                : "")
+            + "JAVA_HOME=$REAL_JAVA exec \"$REAL_MAVEN\" -B -s settings.xml -gs settings.xml"
+            + " a:b:1:c");
+    try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      Files.writeString(
+          root.resolve("settings.xml"),
+          """
+          <settings><localRepository>repository</localRepository><mirrors><mirror>
+            <id>only</id><mirrorOf>*</mirrorOf><url>https://127.0.0.1:%d/</url>
+          </mirror></mirrors></settings>
+          """
+              .formatted(proxy.getLocalPort()));
+      CompletableFuture<String> firstRequest = new CompletableFuture<>();
+      Thread.ofVirtual().start(() -> refuseAll(proxy, firstRequest));
+
+      Ended ended =
+          run(
+              Map.of(
+                  "https_proxy",
+                  "http://127.0.0.1:" + proxy.getLocalPort(),
+                  "no_proxy",
+                  "",
+                  "NO_PROXY",
+                  "",
+                  // Java would otherwise reach the loopback address directly.
+                  "MAVEN_OPTS",
+                  "-Dhttp.nonProxyHosts=",
+                  "REAL_JAVA",
+                  System.getProperty("java.home"),
+                  "REAL_MAVEN",
+                  Path.of("..", "mvnw").toRealPath().toString()),
+              "format");
+
+      assertThat(ended.text()).contains("Plugin a:b:1");
+      assertThat(firstRequest).as(ended.text()).isCompletedWithValue("CONNECT ");
+    }
+  }
+
+  /** The repository has the same port, so a direct connection shows as a TLS handshake. */
+  private static void refuseAll(ServerSocket proxy, CompletableFuture<String> firstRequest) {
+    while (!proxy.isClosed()) {
+      try (Socket client = proxy.accept()) {
+        firstRequest.complete(
+            new String(client.getInputStream().readNBytes(8), StandardCharsets.UTF_8));
+        client
+            .getOutputStream()
+            .write("HTTP/1.1 403 Forbidden\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+      } catch (IOException e) {
+        firstRequest.completeExceptionally(e);
+      }
+    }
   }
 
   @Test
