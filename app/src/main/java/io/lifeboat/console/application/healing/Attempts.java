@@ -2,6 +2,7 @@ package io.lifeboat.console.application.healing;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandType;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartWithFlags;
 import io.lifeboat.cluster.command.Outcome;
@@ -22,6 +23,9 @@ final class Attempts {
 
   /** A step whose effect lasted this long has helped. */
   private static final long LASTING_MICROS = 60_000_000;
+
+  private static final List<Explanation> STORE_REFUSALS =
+      List.of(Explanation.ETCD_NO_SPACE, Explanation.ETCD_CORRUPT, Explanation.ETCD_NO_CREDENTIALS);
 
   private Attempts() {}
 
@@ -56,11 +60,18 @@ final class Attempts {
       if (isDone && (isOtherChange || (isOld && given.equals(command)))) {
         break;
       }
-      if (given.equals(command) && logged.outcome() != null) {
-        outcomes.add(logged.outcome());
+      Outcome outcome = logged.outcome();
+      if (given.equals(command) && outcome != null && !isPastRefusal(outcome, state)) {
+        outcomes.add(outcome);
       }
     }
     return outcomes;
+  }
+
+  /** A store's refusal is ended in a terminal, so no logged command shows that change. */
+  private static boolean isPastRefusal(Outcome outcome, ConsoleState state) {
+    return !state.run().deployment().external().refusesWrites()
+        && STORE_REFUSALS.stream().anyMatch(outcome.explanation()::is);
   }
 
   private static Command asButton(Command command) {

@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Puts the steps back to health in a safe order: service first, then data, then margin. */
 final class Planner {
@@ -39,22 +38,33 @@ final class Planner {
   private final Forecast present;
   private Forecast forecast;
 
+  /** The remedies that write to a store which refuses writes. They wait for all other steps. */
+  private final List<Remedy> refused;
+
   private Planner(ConsoleState state) {
     this.state = state;
-    present = new Forecast(state, Remedy.allOf(state), DamagedCopies.inOrder(state));
+    List<Remedy> all = Remedy.allOf(state);
+    boolean isRefusing = state.run().deployment().external().refusesWrites();
+    refused = all.stream().filter(each -> isRefusing && each.writes()).toList();
+    present = new Forecast(state, all, DamagedCopies.inOrder(state)).after(refused);
     forecast = present;
   }
 
   static List<PlanStep> stepsFor(ConsoleState state) {
     Planner planner = new Planner(state);
     if (planner.restoreService()) {
-      planner.addStepFor(kind -> kind == AlarmKind.STORE_FULL);
+      // Without credentials, not even the members can be changed.
+      planner.addStepFor(AlarmKind.NO_CREDENTIALS);
+      planner.makeRoom();
       planner.repairData();
       planner.restoreMargin();
       // An absent member could raise the engine's alarm again, and a revert may end it.
       if (state.faults().isEmpty()) {
-        planner.addStepFor(kind -> kind.refusesWrites() && kind != AlarmKind.STORE_FULL);
+        // A corrupt store also refuses the compaction that frees space.
+        planner.addStepFor(AlarmKind.STORE_CORRUPT);
+        planner.addStepFor(AlarmKind.NO_SPACE);
       }
+      planner.apply(planner.refused);
     }
     return planner.steps;
   }
@@ -74,9 +84,9 @@ final class Planner {
     return planner.steps;
   }
 
-  private void addStepFor(Predicate<AlarmKind> kinds) {
+  private void addStepFor(AlarmKind kind) {
     Symptoms.activeAlarms(state)
-        .filter(alarm -> !alarm.clearing() && kinds.test(alarm.key().kind()))
+        .filter(alarm -> !alarm.clearing() && alarm.key().kind() == kind)
         .findFirst()
         .ifPresent(alarm -> steps.add(PlanStep.of(alarm, state)));
   }
@@ -86,7 +96,7 @@ final class Planner {
   /** Returns false if what follows depends on how the last step turns out. */
   private boolean restoreService() {
     if (!forecast.after(forecast.open()).expected().hasQuorum()) {
-      apply(forecast.open().stream().filter(each -> !each.needsQuorum()).toList());
+      apply(forecast.open().stream().filter(each -> !each.writes()).toList());
       restoreQuorum();
       return false;
     }
@@ -97,6 +107,17 @@ final class Planner {
       apply(forecast.findRemedies(Forecast::isServed).orElse(forecast.open()));
     }
     return true;
+  }
+
+  /** Deleting keys is a write, so a policy that goes on refusing writes is replaced first. */
+  private void makeRoom() {
+    if (state.quota().isFull()
+        && WriteRefusal.of(state).orElse(null) == WriteRefusal.POLICY
+        && !RecoveryPlan.hasChangedRecently(state)
+        && Symptoms.remedy(state) instanceof SwitchCommand reset) {
+      add(reset, Text.of(PlanMsg.BACK_TO_DEFAULT), Text.of(PlanMsg.SIGN_WRITES_HELD));
+    }
+    addStepFor(AlarmKind.STORE_FULL);
   }
 
   /** Too many nodes are down with damaged files. Everything else is tried before data is lost. */
@@ -239,7 +260,8 @@ final class Planner {
     Set<NodeId> working = after.workingGroup(null);
     boolean isDown =
         state.service().status() == ServiceStatus.DOWN || WriteRefusal.of(state).isPresent();
-    boolean bringsService = isDown && !forecast.isServed() && next.isServed() && !isStoreRefusing();
+    boolean bringsService =
+        isDown && !forecast.isServed() && next.isServed() && !areWritesRefused();
     if (!before.hasQuorum() && after.hasQuorum()) {
       return Text.of(
           bringsService ? PlanMsg.MAJORITY_SERVES : PlanMsg.MAJORITY,
@@ -265,9 +287,13 @@ final class Planner {
         : effect;
   }
 
-  /** Of the remedies, only the revert of a small quota lets the store accept writes again. */
-  private boolean isStoreRefusing() {
+  /**
+   * Of the remedies, only the revert of a small quota lets the store accept writes again. A switch
+   * may then still refuse them.
+   */
+  private boolean areWritesRefused() {
     return state.quota().isFull()
+        || refused.stream().anyMatch(each -> each.harm() == Harm.DISTURBS_SERVICE)
         || (state.run().deployment().external().refusesWrites()
             && state.faults().stream().noneMatch(fault -> fault.kind() == FaultKind.QUOTA));
   }

@@ -163,14 +163,14 @@ record Remedy(Command command, Harm harm, Set<NodeId> nodes, Set<Link> links, Te
   }
 
   /** A switch is written to the log, so the clients must reach a leader first. */
-  boolean needsQuorum() {
+  boolean writes() {
     return command instanceof SwitchCommand;
   }
 
   /** A node is not started into a fault that may end it again. */
   boolean needs(Remedy other) {
-    if (needsQuorum()) {
-      return !other.needsQuorum();
+    if (writes()) {
+      return !other.writes();
     }
     return harm == Harm.STOPS_NODES
         && other.harm == Harm.DISTURBS_NODES

@@ -204,7 +204,7 @@ final class PlanFollower {
     return state().quota().isFull()
         || state().run().deployment().external().isOutOfSpace()
         || Remedy.allOf(state()).stream()
-            .anyMatch(each -> each.needsQuorum() && each.harm() == Harm.DISTURBS_SERVICE);
+            .anyMatch(each -> each.writes() && each.harm() == Harm.DISTURBS_SERVICE);
   }
 
   /** Whether an automatic repair began between the advice and its command. */

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartWithFlags;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.SwitchCommand.ActivatePolicy;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.DegradeSwitch;
@@ -18,6 +19,7 @@ import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
@@ -93,6 +95,21 @@ class RecoveryPlanTest {
   @Test
   void fullStoreIsOneStep() {
     assertThat(names(withFullStore())).containsExactly("The store has reached its quota");
+  }
+
+  @Test
+  void policyThatRefusesWritesIsResetBeforeKeysAreDeleted() {
+    Facts facts =
+        withFullStore()
+            .add(new Fact.PolicyActivated(Degradations.POLICY, "Ada", Degradations.EPOCH))
+            .add(Degradations.level(ServiceLevel.READ_ONLY, TreatmentCause.POLICY))
+            .add(
+                new Fact.TreatmentsChanged(
+                    Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(true, 1)));
+
+    assertThat(RecoveryPlan.of(facts.state()).steps().getFirst().command())
+        .isInstanceOf(ActivatePolicy.class);
+    assertThat(names(facts)).hasSize(2).endsWith("The store has reached its quota");
   }
 
   static Stream<Fact> heldWrites() {
