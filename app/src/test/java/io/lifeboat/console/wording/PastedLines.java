@@ -20,6 +20,10 @@ public final class PastedLines {
   static final String PATH_VARIABLE =
       "\\$\\{?(LIFEBOAT_DATA|CACERT|CERT|KEY|PWD|TMPDIR|\\w*HOME)\\b(?!:\\+)";
 
+  /** etcdctl gives up after five seconds, but the member goes on, and may be blocked meanwhile. */
+  static final String WITHOUT_TIMEOUT =
+      "^(?!.*--command-timeout).*(\\bdefrag\\b|--physical|endpoint hashkv)";
+
   private static final Pattern QUOTED = Pattern.compile("\\\\.|'[^']*'|\"(\\\\.|[^\"\\\\])*\"");
 
   /** They apply to a line in which each quoted part is {@code ""}. */
@@ -29,6 +33,11 @@ public final class PastedLines {
           rule("unquoted path", PATH_VARIABLE),
           rule("placeholder that redirects", "<[\\w-]+>"),
           rule("curl through a proxy", "\\bcurl(\\.exe)? (?![^|;]*--noproxy)"),
+          rule("long operation without a timeout", WITHOUT_TIMEOUT),
+          rule(
+              "several members at once",
+              "^(?!.*--endpoints=(\\$N\\d_CLIENT|\\w+_URL)"
+                  + " ).*\\bdefrag\\b|\\bdefrag\\b.*--cluster"),
           rule("deletion", "\\brm -\\w*r"));
 
   /** No program is found, so each command only prints its arguments, after {@code >}. */

@@ -72,6 +72,11 @@ class PastedLinesTest {
             "e --cert=\"$CERT\" --key=${KEY}",
             PLACEHOLDER,
             "curl -s $N1_CLIENT/metrics",
+            "e --endpoints=$N1_CLIENT defrag",
+            "e --endpoints=$ENDPOINTS compact --physical 7",
+            "e --endpoints=$ENDPOINTS endpoint hashkv",
+            "e --endpoints=$ENDPOINTS defrag --command-timeout=5m",
+            "e --endpoints=$N1_CLIENT defrag --cluster --command-timeout=5m",
             "rm -r \"$LIFEBOAT_DATA/n2\"");
     assertThat(planted).allMatch(line -> PastedLines.mistakesIn(List.of(line)).size() == 1);
   }
@@ -114,6 +119,31 @@ class PastedLinesTest {
         assertThat(Files.readAllLines(file)).filteredOn(unquoted.asPredicate()).isEmpty();
       }
     }
+  }
+
+  /** The field {@code section} is the title of a source, and no advice. */
+  @Test
+  void everyTextGivesLongOperationsTimeAndOneMember() throws IOException {
+    List<String> lines = new ArrayList<>();
+    try (Stream<Path> files = Stream.concat(Files.walk(ASSETS), Files.walk(ROOT.resolve("docs")))) {
+      for (Path file : files.toList()) {
+        if (file.toString().matches(".*\\.(json|properties|md)")) {
+          lines.addAll(Files.readAllLines(file));
+        }
+      }
+    }
+    lines.removeIf(line -> line.strip().startsWith("\"section\":"));
+
+    assertThat(lines)
+        .filteredOn(Pattern.compile(PastedLines.WITHOUT_TIMEOUT).asPredicate())
+        .isEmpty();
+    List<String> commands =
+        lines.stream()
+            .filter(line -> line.matches(".*(etcdctl|--endpoints)[^.]* defrag\\b.*"))
+            .map(line -> line.replace("\"", ""))
+            .toList();
+    assertThat(commands).hasSizeGreaterThan(10);
+    assertThat(PastedLines.mistakesIn(commands)).isEmpty();
   }
 
   /** Without the option, the openssl of macOS signs with SHA-1. */

@@ -28,6 +28,10 @@ record EtcdctlCommands(ConsoleState state) {
       Pattern.compile("\\betcd[cu]tl(?= snapshot (restore|status)\\b)");
 
   private static final String REVISION_FLAGS = " --bump-revision[ =]\\d+| --mark-compacted";
+
+  /** Without it, etcdctl gives up after five seconds, while the member goes on working. */
+  private static final String PATIENTLY = " --command-timeout=5m";
+
   static final String QUOTA_FLAG = "--quota-backend-bytes=";
   private static final boolean IS_POSIX = EtcdEnvironment.Shell.usual() == EtcdEnvironment.Shell.SH;
 
@@ -164,7 +168,7 @@ record EtcdctlCommands(ConsoleState state) {
   }
 
   String compare() {
-    return atAll() + "endpoint hashkv --rev " + revision();
+    return atAllWorking() + "endpoint hashkv" + PATIENTLY + " --rev " + revision();
   }
 
   String disarm() {
@@ -174,10 +178,12 @@ record EtcdctlCommands(ConsoleState state) {
   /** A member serves nothing while it defragments, so they take turns, and the leader is last. */
   List<String> freeSpace(boolean compacts) {
     return concat(
-        compacts ? List.of(atAll() + "compact --physical " + revision()) : List.of(),
+        compacts
+            ? List.of(atAllWorking() + "compact --physical" + PATIENTLY + " " + revision())
+            : List.of(),
         workingVoters().stream()
             .sorted(Comparator.comparing(node -> node.equals(state.service().leader())))
-            .map(node -> at(List.of(node)) + "defrag")
+            .map(node -> at(List.of(node)) + "defrag" + PATIENTLY)
             .toList());
   }
 
@@ -196,6 +202,11 @@ record EtcdctlCommands(ConsoleState state) {
   /** etcdctl picks any of its endpoints, and a learner refuses almost every call. */
   private String atAll() {
     return state.members().learners().isEmpty() ? etcdctl("$ENDPOINTS") : at(workingVoters());
+  }
+
+  /** A command that waits for minutes must not wait for a member that is down. */
+  private String atAllWorking() {
+    return workingVoters().containsAll(state.members().voters()) ? atAll() : at(workingVoters());
   }
 
   private String atOtherThan(NodeId node) {

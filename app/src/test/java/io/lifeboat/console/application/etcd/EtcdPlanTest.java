@@ -1,12 +1,16 @@
 package io.lifeboat.console.application.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Maintenance;
@@ -15,9 +19,12 @@ import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.StoreAlarmKind;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.console.application.healing.PlanStep;
 import io.lifeboat.console.application.healing.RecoveryPlan;
+import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -30,6 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the expected lines are for a POSIX shell")
 class EtcdPlanTest {
@@ -214,10 +223,10 @@ class EtcdPlanTest {
     assertThat(lines(facts))
         .containsExactly(
             LOAD_VARIABLES,
-            "etcdctl --endpoints=$ENDPOINTS compact --physical 77",
-            "etcdctl --endpoints=$N2_CLIENT defrag",
-            "etcdctl --endpoints=$N3_CLIENT defrag",
-            "etcdctl --endpoints=$N1_CLIENT defrag");
+            "etcdctl --endpoints=$ENDPOINTS compact --physical --command-timeout=5m 77",
+            "etcdctl --endpoints=$N2_CLIENT defrag --command-timeout=5m",
+            "etcdctl --endpoints=$N3_CLIENT defrag --command-timeout=5m",
+            "etcdctl --endpoints=$N1_CLIENT defrag --command-timeout=5m");
 
     facts.add(new Fact.StoreMeasured(N2, 600_000, QUOTA, 77));
     assertThat(lines(facts)).endsWith("etcdctl --endpoints=$ENDPOINTS alarm disarm");
@@ -238,5 +247,59 @@ class EtcdPlanTest {
         .containsExactly(
             "lifeboat member stop n2",
             "lifeboat member start n2 --log-level=debug --quota-backend-bytes=2147483648");
+  }
+
+  private static Facts withForcedSwitch(Facts facts, DegradeSwitch name) {
+    return facts.add(Degradations.turned(name, SwitchPosition.FORCED_ON));
+  }
+
+  @ParameterizedTest
+  @EnumSource(DegradeSwitch.class)
+  void switchIsReleasedOnlyWhenStoreAcceptsWrites(DegradeSwitch name) {
+    Facts facts = withForcedSwitch(outOfSpace(), name).killed(3);
+
+    assertThat(names(facts))
+        .hasSize(3)
+        .startsWith("Start n3", "Compact and defragment in a terminal")
+        .last(STRING)
+        .endsWith("back to auto");
+  }
+
+  @Test
+  void eachRefusalEndsBeforeTheStepsThatItRefuses() {
+    Facts facts =
+        withForcedSwitch(corrupt(outOfSpace(), 2), DegradeSwitch.READ_ONLY)
+            .add(new Fact.StoreAlarm(StoreAlarmKind.CORRUPT, "a2", true))
+            .add(new Fact.StoreAlarm(StoreAlarmKind.NO_CREDENTIALS, "", true));
+
+    assertThat(names(later(facts)))
+        .containsExactly(
+            "etcd refuses Lifeboat’s client",
+            "Repair n2",
+            "Disarm the alarm in a terminal",
+            "Compact and defragment in a terminal",
+            "Set “read-only” back to auto");
+  }
+
+  @Test
+  void releaseThatTheStoreRefusedIsOfferedAgainAfterwards() {
+    Facts facts = withForcedSwitch(outOfSpace(), DegradeSwitch.READ_ONLY);
+    Command release = RecoveryPlan.of(facts.state()).steps().getLast().command();
+    for (String id : List.of("c1", "c2")) {
+      facts
+          .requested(id, release)
+          .completed(id, new Outcome.Fail(FailReason.ENGINE, Explanation.ETCD_NO_SPACE.of()));
+    }
+    later(facts.add(new Fact.SpaceAlarm(false, 600_000)));
+
+    assertThat(names(later(facts))).containsExactly("Set “read-only” back to auto");
+  }
+
+  @Test
+  void longOperationsLeaveOutMemberThatIsDown() {
+    List<String> lines =
+        RecoveryPlan.of(outOfSpace().killed(3).state()).steps().getLast().terminalLines();
+
+    assertThat(lines).hasSize(4).noneMatch(line -> line.matches(".*(ENDPOINTS|N3_).*"));
   }
 }
