@@ -3,6 +3,7 @@ package io.lifeboat.console.application.engine;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -108,5 +109,10 @@ public interface EngineAdapter {
   default String answerTerminal(
       String request, ConsoleState state, Function<Command, Outcome> submit) {
     return "";
+  }
+
+  /** Whether a write failed because the store refused all writes at that time. */
+  default boolean isRefusalOfAllWrites(Phrase failure) {
+    return false;
   }
 }

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.engine.EngineAdapter;
 import io.lifeboat.console.application.engine.ShellEnvironment;
 import io.lifeboat.console.application.engine.TerminalStep;
@@ -52,6 +53,13 @@ public final class EtcdAdapter implements EngineAdapter {
             .anyMatch(reason::contains)
         || (node.statusReason() != null
             && node.statusReason().is(Explanation.ETCD_FILES_OF_OLD_ID));
+  }
+
+  @Override
+  public boolean isRefusalOfAllWrites(Phrase failure) {
+    return Stream.of(
+            Explanation.ETCD_NO_SPACE, Explanation.ETCD_CORRUPT, Explanation.ETCD_NO_CREDENTIALS)
+        .anyMatch(failure::is);
   }
 
   @Override

@@ -2,11 +2,11 @@ package io.lifeboat.console.application.healing;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandType;
-import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartWithFlags;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.command.CommandService;
+import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.text.Phrases;
@@ -23,9 +23,6 @@ final class Attempts {
 
   /** A step whose effect lasted this long has helped. */
   private static final long LASTING_MICROS = 60_000_000;
-
-  private static final List<Explanation> STORE_REFUSALS =
-      List.of(Explanation.ETCD_NO_SPACE, Explanation.ETCD_CORRUPT, Explanation.ETCD_NO_CREDENTIALS);
 
   private Attempts() {}
 
@@ -71,7 +68,7 @@ final class Attempts {
   /** A store's refusal is ended in a terminal, so no logged command shows that change. */
   private static boolean isPastRefusal(Outcome outcome, ConsoleState state) {
     return !state.run().deployment().external().refusesWrites()
-        && STORE_REFUSALS.stream().anyMatch(outcome.explanation()::is);
+        && EngineAdapters.of(state).isRefusalOfAllWrites(outcome.explanation());
   }
 
   private static Command asButton(Command command) {
