@@ -1,6 +1,5 @@
 package io.lifeboat.cluster.engine.atomix;
 
-import com.google.common.collect.Iterables;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
 import io.atomix.protocols.raft.storage.log.RaftLogWriter;
@@ -140,7 +139,7 @@ final class IndexedLog extends RaftLog {
     if (!flushOnCommit || index <= flushedIndex) {
       return;
     }
-    long segment = Iterables.getLast(journal.segments()).index();
+    long segment = List.copyOf(journal.segments()).getLast().index();
     try (var _ = disk.startWrite()) {
       writer.flush();
       if (segment != flushedSegment) {
