@@ -1,5 +1,6 @@
 package io.lifeboat.console.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
@@ -8,6 +9,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.storage.datadir.StoredCluster;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.cli.common.ExitCode;
@@ -129,6 +131,36 @@ class DataOptionTest {
     assertThat(report).content().containsPattern("\"flushOnCommit\" ?: ?true");
     assertThat(StoredCluster.read(data))
         .contains(new StoredCluster(1, EngineKind.ATOMIX, ToleranceLevel.HIGH));
+  }
+
+  @Test
+  void recordingsOfRunDoNotNameItsDirectory(@TempDir Path folder) throws IOException {
+    // The value stands for an error message of the system, or for the settings of etcd.
+    String scenario =
+        Files.writeString(
+                folder.resolve("short.json"),
+                """
+                {"name": "short", "nodes": 1, "durationMs": 1000,
+                 "steps": [{"atMs": 0, "do": "client-write", "key": "k", "value": %s}],
+                 "checks": [{"name": "one-leader-per-term"}]}
+                """
+                    .formatted(JsonMappers.ONE_LINE.writeValueAsString(data.toRealPath() + "")))
+            .toString();
+    Path asked = folder.resolve("asked.jsonl");
+
+    CommandRun run =
+        CommandRun.of("run", scenario, "--data", "" + data.toRealPath(), "--history", "" + asked);
+
+    assertThat(run.code()).as(run.output()).isZero();
+    try (Stream<Path> kept = Files.list(data.resolve("history"))) {
+      assertThat(Stream.concat(kept, Stream.of(asked)))
+          .hasSize(2)
+          .allSatisfy(file ->
+              assertThat(file)
+                  .content(UTF_8)
+                  .contains("‹data›")
+                  .doesNotContain("" + data.getFileName()));
+    }
   }
 
   private static StoredCluster kind(ClusterConfig config) {

@@ -32,6 +32,7 @@ import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.cluster.storage.keyvalue.RecordedValue;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.text.Redaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -219,7 +220,8 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
       return;
     }
     try {
-      HistoryWriter writer = HistoryWriter.open(data.newHistoryFile(), HISTORY_BYTES);
+      HistoryWriter writer =
+          HistoryWriter.open(data.newHistoryFile(), HISTORY_BYTES, Redaction.of(data.root()));
       history = writer;
       facts.subscribe(writer);
     } catch (IOException e) {

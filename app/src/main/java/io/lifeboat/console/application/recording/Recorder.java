@@ -3,6 +3,7 @@ package io.lifeboat.console.application.recording;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryWriter;
+import io.lifeboat.cluster.text.Redaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;

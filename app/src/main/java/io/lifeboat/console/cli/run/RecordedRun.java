@@ -8,6 +8,7 @@ import io.lifeboat.cluster.scenario.RunListener;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
+import io.lifeboat.cluster.text.Redaction;
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -36,14 +37,20 @@ final class RecordedRun {
 
   /**
    * @param file the history file, or null for none
+   * @param data the data directory, whose name the history leaves out; null for a temporary one
    */
-  RecordedRun(Verbosity telling, PrintWriter console, Messages messages, @Nullable String file)
+  RecordedRun(
+      Verbosity telling,
+      PrintWriter console,
+      Messages messages,
+      @Nullable String file,
+      @Nullable Path data)
       throws UserErrorException {
     this.telling = telling;
     this.console = console;
     this.messages = messages;
     this.file = file;
-    this.history = file == null ? null : open(file);
+    this.history = file == null ? null : open(file, data);
   }
 
   ScenarioReport run(ScenarioRunner runner, Scenario scenario, ClusterConfig config)
@@ -83,9 +90,9 @@ final class RecordedRun {
     }
   }
 
-  private static HistoryWriter open(String file) throws UserErrorException {
+  private static HistoryWriter open(String file, @Nullable Path data) throws UserErrorException {
     try {
-      return HistoryWriter.open(Path.of(file), HistoryWriter.DEFAULT_MAX_BYTES);
+      return HistoryWriter.open(Path.of(file), HistoryWriter.DEFAULT_MAX_BYTES, Redaction.of(data));
     } catch (IOException e) {
       throw ReportFile.writeError(file, e);
     }

@@ -75,7 +75,7 @@ final class RepeatedRun {
       throws InterruptedException, UserErrorException {
     Verbosity telling = verbosity == Verbosity.EVERYTHING ? verbosity : Verbosity.NOTHING;
     String file = history == null ? null : withSeedSuffix(history, seed);
-    RecordedRun run = new RecordedRun(telling, console, messages, file);
+    RecordedRun run = new RecordedRun(telling, console, messages, file, dataDirectory);
     ScenarioReport result =
         run.run(
             runner,

@@ -172,7 +172,8 @@ public final class RunCommand extends BaseCommand {
       Scenario scenario, ClusterConfig config, @Nullable String history, ReportFile report)
       throws InterruptedException, UserErrorException {
     PrintWriter console = report.console();
-    RecordedRun run = new RecordedRun(verbosity(), console, messages, history);
+    RecordedRun run =
+        new RecordedRun(verbosity(), console, messages, history, config.dataDirectory());
     ScenarioReport result = run.run(runner, scenario, config);
     new RunTable(console, messages.forEngine(scenario.engine())).print(result);
     run.printHistoryLocation();

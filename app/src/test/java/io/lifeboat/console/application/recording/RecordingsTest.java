@@ -11,6 +11,7 @@ import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.text.Gzip;
+import io.lifeboat.cluster.text.Redaction;
 import io.lifeboat.console.application.FakeCluster;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
 import io.lifeboat.console.application.state.Facts;

@@ -1,6 +1,5 @@
-package io.lifeboat.console.application.recording;
+package io.lifeboat.cluster.text;
 
-import io.lifeboat.console.application.settings.UserDirectories;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,14 +42,15 @@ public final class Redaction implements UnaryOperator<String> {
       places.put(data, "data");
     }
     places.put(Path.of(System.getProperty("java.io.tmpdir", "")), "tmp");
-    places.put(Path.of(System.getProperty("user.home", "")), "home");
-    places.put(UserDirectories.home(), "home");
+    String home = System.getProperty("user.home", "");
+    places.put(Path.of(home), "home");
+    places.put(Path.of(System.getenv().getOrDefault("HOME", home)), "home");
     places.put(Path.of(System.getProperty("user.dir", "")), "here");
     return of(places);
   }
 
   /** Replaces each path by a placeholder, longest first. */
-  static Redaction of(Map<Path, String> words) {
+  public static Redaction of(Map<Path, String> words) {
     List<Map.Entry<String, String>> found = new ArrayList<>();
     words.forEach((path, word) -> {
       String plain = path.toAbsolutePath().normalize().toString();
