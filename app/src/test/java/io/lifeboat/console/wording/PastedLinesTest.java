@@ -125,8 +125,9 @@ class PastedLinesTest {
   @Test
   void everyTextGivesLongOperationsTimeAndOneMember() throws IOException {
     List<String> lines = new ArrayList<>();
-    try (Stream<Path> files = Stream.concat(Files.walk(ASSETS), Files.walk(ROOT.resolve("docs")))) {
-      for (Path file : files.toList()) {
+    try (Stream<Path> assets = Files.walk(ASSETS);
+        Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+      for (Path file : Stream.concat(assets, docs).toList()) {
         if (file.toString().matches(".*\\.(json|properties|md)")) {
           lines.addAll(Files.readAllLines(file));
         }
