@@ -55,6 +55,9 @@ class InterruptedTalkTest extends GuiTest {
   private VisitedConsole console;
   private Demo demo;
 
+  /** Whether the talk has left a cluster whose losses were not known. */
+  private boolean hasLeftUnchecked;
+
   private void present(Demo wanted) throws Exception {
     FxToolkit.registerPrimaryStage();
     demo = wanted;
@@ -95,6 +98,26 @@ class InterruptedTalkTest extends GuiTest {
 
     await("a new cluster", () -> stores.size() == 3);
     assertPart(3, "resumed");
+  }
+
+  @Test
+  void lossesOfClusterThatIsLeftWithoutQuorumStayNotKnown() throws Exception {
+    present(BuiltInDemos.load("a-leader-dies").from(1));
+    assertPart(1, "started");
+    await("writes", () -> textOf("stage-lost").startsWith("0"));
+    askQuestion(1, "1k2k3k4k");
+    assertThat(onFx(() -> textOf("stage-new-cluster"))).endsWith("losses not known");
+    shot("talk-not-known");
+
+    for (int number : demo.chapters().tailMap(1, false).keySet()) {
+      goTo(number, "after a jump", () -> press(KeyCode.N));
+    }
+    press(KeyCode.N);
+    await("the card", () -> isThere("closing-card"));
+    assertThat(hasLeftUnchecked).isTrue();
+    assertCardIsTrue();
+    size(1280, 640);
+    shot("talk-not-known-card");
   }
 
   @Tag("slow")
@@ -148,8 +171,12 @@ class InterruptedTalkTest extends GuiTest {
 
   private void goTo(int number, String how, Runnable key) throws Exception {
     long start = System.nanoTime();
+    int clusters = stores.size();
+    boolean isUnchecked =
+        WriteCount.of(stores.getLast().latest()).filter(count -> count.lost() == null).isPresent();
     key.run();
     awaitPart(number, how);
+    hasLeftUnchecked |= isUnchecked && stores.size() > clusters;
     log.warn(
         "{}, seed {}: part {} {} in {} ms",
         demo.id(),
@@ -185,9 +212,12 @@ class InterruptedTalkTest extends GuiTest {
   }
 
   private void assertCardIsTrue() throws Exception {
-    await("the check", () -> textOf("closing-writes").equals("No acknowledged write was lost."));
+    String losses =
+        hasLeftUnchecked
+            ? "It is not known whether an acknowledged write was lost."
+            : "No acknowledged write was lost.";
+    await(losses, () -> textOf("closing-writes").equals(losses));
     String line = onFx(() -> textOf("closing-line"));
-    // The card also counts the writes of the check, so the clusters are asked after it.
     List<Long> written =
         stores.stream()
             .map(store -> WriteCount.of(store.latest()).map(WriteCount::written).orElse(0L))

@@ -31,7 +31,7 @@ final class ClosingCard extends VBox {
 
   void show(Talk talk) {
     TalkFigures figures = talk.figures();
-    List<Object> wanted = List.of(figures, talk.isChecking(), i18n.language());
+    List<Object> wanted = List.of(figures, i18n.language());
     if (wanted.equals(drawn)) {
       return;
     }
@@ -43,7 +43,7 @@ final class ClosingCard extends VBox {
     }
     columns.pseudoClassStateChanged(CROWDED, columns.getChildren().size() > 3);
     Label writes = Labels.withId(Labels.wrapping(), "closing-writes");
-    writes.setText(figures.written() == 0 ? "" : i18n.text(describeLosses(talk)));
+    writes.setText(figures.written() == 0 ? "" : i18n.text(describeLosses(figures)));
     Labels.setTroubled(writes, figures.lost() > 0);
     Text measured = Text.of(PresentMsg.CLOSING_MEASURED, figures.written(), figures.clusters());
     String line =
@@ -76,13 +76,9 @@ final class ClosingCard extends VBox {
   }
 
   /** A loss on one cluster is shown, whatever is known of the others. */
-  private static Text describeLosses(Talk talk) {
-    TalkFigures figures = talk.figures();
+  private static Text describeLosses(TalkFigures figures) {
     if (figures.lost() > 0) {
       return Text.of(PresentMsg.CLOSING_LOST, figures.lost());
-    }
-    if (talk.isChecking()) {
-      return Text.of(PresentMsg.CLOSING_CHECKING);
     }
     return Text.of(figures.isChecked() ? PresentMsg.CLOSING_KEPT : PresentMsg.CLOSING_UNCHECKED);
   }

@@ -53,11 +53,6 @@ public final class Talk {
   /** Whether the cluster behind the closing card is still as the last part left it. */
   private boolean canReopen;
 
-  private @Nullable LossCheck check;
-
-  /** What follows the check, or null. */
-  private @Nullable Runnable departure;
-
   /** What the stage shows. */
   public enum Phase {
     TITLE,
@@ -176,9 +171,6 @@ public final class Talk {
     long inPhaseNanos = now - (phaseNanos == null ? now : phaseNanos);
     phaseNanos = now - inPhaseNanos;
     boolean isUnattended = demo.isAuto() && !run.isPaused();
-    if (check != null) {
-      return advanceCheck(check);
-    }
     if (leavingFor != null) {
       return List.of();
     }
@@ -190,6 +182,10 @@ public final class Talk {
         yield isUnattended && inPhaseNanos > VISITOR_NANOS ? next() : List.of();
       }
       case CLOSING -> {
+        // An election that the last click interrupted may still give the answer.
+        if (!presenter.figures().isChecked()) {
+          presenter.observeAside(live);
+        }
         if (isUnattended && demo.mode() == Demo.Mode.BOOTH && inPhaseNanos > CARD_NANOS) {
           leave(0, () -> demo.at(TalkPosition.TITLE));
         }
@@ -209,31 +205,9 @@ public final class Talk {
     return commands;
   }
 
-  private List<Command> advanceCheck(LossCheck running) {
-    presenter.observeAside(state);
-    List<Command> commands = running.advance(state, nowNanos);
-    if (running.isOver()) {
-      check = null;
-      depart();
-    }
-    return commands;
-  }
-
-  /** Whether the cluster is being healed behind a card, so that its losses are known. */
-  public boolean isChecking() {
-    return check != null;
-  }
-
-  private void startCheck() {
-    presenter.observeAside(state);
-    if (check == null) {
-      check = LossCheck.startIfNeeded(state, nowNanos);
-    }
-  }
-
   private void close() {
-    startCheck();
-    canReopen = question == null && check == null && !demo.isAuto() && !run.isTimed();
+    presenter.observeAside(state);
+    canReopen = question == null && !demo.isAuto() && !run.isTimed();
     question = null;
     enter(Phase.CLOSING);
   }
@@ -378,17 +352,8 @@ public final class Talk {
   private void leave(int number, Supplier<Demo> next) {
     leavingFor = number;
     question = null;
-    departure = () -> reopen.accept(next.get());
     enter(Phase.PREPARING);
-    startCheck();
-    depart();
-  }
-
-  private void depart() {
-    Runnable due = departure;
-    if (due != null && check == null) {
-      departure = null;
-      due.run();
-    }
+    presenter.observeAside(state);
+    reopen.accept(next.get());
   }
 }

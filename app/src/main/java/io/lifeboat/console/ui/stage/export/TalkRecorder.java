@@ -72,7 +72,7 @@ public final class TalkRecorder {
       presentation.step(1);
     } else if (talk.phase() == Talk.Phase.SCRIPT && talk.number() > recordedParts) {
       recordPart(talk, nowMs);
-    } else if (talk.phase() == Talk.Phase.CLOSING && !talk.isChecking()) {
+    } else if (talk.phase() == Talk.Phase.CLOSING) {
       recordCard();
       played.complete(null);
     }

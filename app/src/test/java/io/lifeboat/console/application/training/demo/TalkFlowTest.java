@@ -149,29 +149,42 @@ class TalkFlowTest {
   }
 
   @Test
-  void clusterWithoutLeaderIsHealedBeforeItIsLeft() {
+  void lossesThatAreNotKnownStaySoUntilTheClosingCard() {
+    Talk first = talkWithoutMajority();
+
+    first.next();
+    facts.add(new Fact.NodeStarted(NodeId.of(2), 1, 0)).ready(4, 2);
+    Talk second = talk(reopened.getFirst());
+    pass(second, 9);
+    second.conclude();
+    pass(second, 9);
+
+    assertThat(second.earlierFigures()).map(TalkFigures::isChecked).contains(false);
+    assertThat(second.presenter().figures().isChecked()).isTrue();
+    assertThat(second.figures().isChecked()).isFalse();
+  }
+
+  @Test
+  void closingCardKnowsLossesOnlyOnceItsClusterHasALeader() {
+    Talk talk = talkWithoutMajority();
+
+    talk.conclude();
+    pass(talk, 60);
+    assertThat(talk.figures().isChecked()).isFalse();
+
+    facts.add(new Fact.NodeStarted(NodeId.of(2), 1, 0)).ready(4, 2);
+    pass(talk, 1);
+    assertThat(talk.figures().isChecked()).isTrue();
+  }
+
+  private Talk talkWithoutMajority() {
     Talk talk = talk(DEMO.from(3));
     facts.add(new Fact.WritesCounted(10, 0L));
     pass(talk, 9);
     talk.onSpeakerCommand(new NemesisCommand.KillNode(NodeId.of(1), 0));
     facts.killed(1).killed(2).killed(3);
     pass(talk, 1);
-
-    talk.next();
-    pass(talk, 3);
-    assertThat(talk.isChecking()).isTrue();
-    assertThat(given).contains(new OperatorCommand.StartNode(NodeId.of(2)));
-    assertThat(reopened).isEmpty();
-
-    facts
-        .add(new Fact.NodeStarted(NodeId.of(2), 1, 0))
-        .ready(4, 2)
-        .add(new Fact.WritesCounted(12, 0L));
-    pass(talk, 2);
-    assertThat(reopened)
-        .singleElement()
-        .extracting(demo -> demo.start().figures().isChecked())
-        .isEqualTo(true);
+    return talk;
   }
 
   @Test
