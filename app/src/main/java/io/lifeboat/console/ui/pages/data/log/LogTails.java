@@ -34,14 +34,15 @@ record LogTails(List<Row> rows, boolean isBroken) {
     EARLIER,
     EARLIER_STILL,
     UNCOMMITTED,
-    /** The leader has another entry here, so this one will be overwritten. */
+    /** The log that the others are compared with has another entry here. */
     CONFLICT
   }
 
   /**
    * One node's log.
    *
-   * @param differs whether its replica is known to be damaged or to differ
+   * @param differs whether its replica is known to be damaged or to differ, which says nothing
+   *     about its entries
    */
   record Row(
       NodeId node,
@@ -56,8 +57,9 @@ record LogTails(List<Row> rows, boolean isBroken) {
     List<ObservedNode> nodes =
         state.nodes().stream().filter(node -> node.status() != NodeStatus.REMOVED).toList();
     List<Long> indices = indices(state, nodes, columns);
+    LogViewModel compared = LogViewModel.of(state);
     return new LogTails(
-        nodes.stream().map(node -> row(state, node, indices)).toList(),
+        nodes.stream().map(node -> row(state, node, indices, compared)).toList(),
         indices.getLast() - indices.getFirst() >= columns);
   }
 
@@ -89,14 +91,18 @@ record LogTails(List<Row> rows, boolean isBroken) {
     return last > 0 && (!node.isAvailable() || end - last > state.client().acknowledgedPerSecond());
   }
 
-  private static Row row(ConsoleState state, ObservedNode node, List<Long> indices) {
+  private static Row row(
+      ConsoleState state, ObservedNode node, List<Long> indices, LogViewModel compared) {
     NodeLog log = state.logOf(node.node());
     ReplicaChecksum replica = ReplicaChecksum.of(state, node);
+    LogViewModel.Row whole = compared.row(node.node()).orElseThrow();
     boolean differs = replica.standing().isTrouble();
     Text checksum = replica.brief();
     return new Row(
         node.node(),
-        indices.stream().map(index -> entry(state, node, log, index)).toList(),
+        indices.stream()
+            .map(index -> whole.differsAt(index) ? Entry.CONFLICT : entry(state, node, log, index))
+            .toList(),
         checksum,
         differs,
         node.canParticipate(),
@@ -118,13 +124,10 @@ record LogTails(List<Row> rows, boolean isBroken) {
           ? Entry.UNCOMMITTED
           : slot(null, node, log, index, leader != null);
     }
-    OptionalLong term = log.termAt(index);
     if (index > log.commitIndex()) {
-      OptionalLong leaders = leader == null ? term : state.logOf(leader).termAt(index);
-      return term.isPresent() && leaders.isPresent() && !term.equals(leaders)
-          ? Entry.CONFLICT
-          : Entry.UNCOMMITTED;
+      return Entry.UNCOMMITTED;
     }
+    OptionalLong term = log.termAt(index);
     long age = state.service().term() - term.orElse(0);
     if (age == 0 && leader != null && node.canParticipate()) {
       return Entry.CURRENT;

@@ -89,7 +89,7 @@ public final class LogTailsView extends Region {
     double side = Math.round(0.9 * em);
     double x = 0;
     for (Map.Entry<LogTails.Entry, PictureMsg> key : LEGEND) {
-      paint(g, key.getKey(), new BoundingBox(x, Math.rint(middle - side / 2), side, side), false);
+      paint(g, key.getKey(), new BoundingBox(x, Math.rint(middle - side / 2), side, side));
       String name = i18n.text(key.getValue());
       Color colour = appearance.theme().palette().muted();
       Canvases.setTextStyle(g, Fonts.of(em), colour, TextAlignment.LEFT, VPos.CENTER);
@@ -125,7 +125,7 @@ public final class LogTailsView extends Region {
     for (int i = 0; i < COLUMNS; i++) {
       boolean right = shown.isBroken() && i >= COLUMNS / 2;
       double x = Math.round(NAME_EMS * em) + (right ? i + 1 : i) * width;
-      paint(g, row.entries().get(i), new BoundingBox(x, y + 2, width - 2, step - 4), row.differs());
+      paint(g, row.entries().get(i), new BoundingBox(x, y + 2, width - 2, step - 4));
     }
     g.setGlobalAlpha(1);
     if (shown.isBroken()) {
@@ -135,13 +135,13 @@ public final class LogTailsView extends Region {
     }
   }
 
-  private void paint(GraphicsContext g, LogTails.Entry entry, Bounds box, boolean hatched) {
+  private void paint(GraphicsContext g, LogTails.Entry entry, Bounds box) {
     Palette palette = appearance.theme().palette();
     switch (entry) {
       case NONE -> {}
-      case CURRENT -> fill(g, box, palette.leader(), hatched);
-      case EARLIER -> fill(g, box, palette.muted().interpolate(palette.node(), 0.5), hatched);
-      case EARLIER_STILL -> fill(g, box, palette.muted(), hatched);
+      case CURRENT -> fill(g, box, palette.leader());
+      case EARLIER -> fill(g, box, palette.muted().interpolate(palette.node(), 0.5));
+      case EARLIER_STILL -> fill(g, box, palette.muted());
       case UNCOMMITTED -> outline(g, box, palette.muted());
       case CONFLICT -> {
         outline(g, box, palette.risk());
@@ -151,15 +151,9 @@ public final class LogTailsView extends Region {
     }
   }
 
-  private void fill(GraphicsContext g, Bounds box, Color colour, boolean hatched) {
-    Palette palette = appearance.theme().palette();
-    g.setFill(hatched ? palette.risk() : colour);
+  private static void fill(GraphicsContext g, Bounds box, Color colour) {
+    g.setFill(colour);
     g.fillRect(box.getMinX(), box.getMinY(), box.getWidth(), box.getHeight());
-    if (hatched) {
-      g.setStroke(palette.plot());
-      g.setLineWidth(2);
-      g.strokeLine(box.getMinX(), box.getMaxY(), box.getMaxX(), box.getMinY());
-    }
   }
 
   private static void outline(GraphicsContext g, Bounds box, Color colour) {

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SlotRow;
 import io.lifeboat.cluster.model.SlotState;
 import io.lifeboat.cluster.model.TermRun;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,21 @@ class LogTailsTest {
         .containsExactly(EARLIER, EARLIER, CONFLICT, CONFLICT, NONE, NONE);
     assertThat(ends.rows().get(1).entries())
         .containsExactly(EARLIER, EARLIER, CURRENT, CURRENT, CURRENT, UNCOMMITTED);
+  }
+
+  @Test
+  void conflictsAreThoseOfTheLogPageAlsoWithoutLeaderAndIfCommitted() {
+    Facts facts = Facts.healthy(3).isolated(1, 3).ready(2, 2);
+    log(facts, 1, 12, 11, 12);
+    log(facts, 2, 10, 13, 14);
+    log(facts, 3, 10, 14, 14);
+
+    for (ConsoleState state : List.of(facts.state(), facts.killed(2).state())) {
+      assertThat(LogViewModel.of(state).rows().getFirst().differences())
+          .containsExactly(new LogDifference(11, 12, true));
+      assertThat(LogTails.of(state, COLUMNS).rows().getFirst().entries())
+          .endsWith(CONFLICT, CONFLICT, NONE, NONE);
+    }
   }
 
   @Test
