@@ -26,6 +26,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.HealthInput;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.JournalRecord;
@@ -1209,9 +1210,29 @@ public sealed interface Fact {
     }
   }
 
-  /** The current measurement for policies. */
+  /**
+   * The current measurement for policies.
+   *
+   * @param reasons for each switch that the policy wants on, inputs without which it would be off.
+   *     There are none if no single input decides, and in older recordings
+   */
   @JsonTypeName("health-measured")
-  record HealthMeasured(Health health) implements Level {}
+  record HealthMeasured(
+      Health health,
+      @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Nullable Map<DegradeSwitch, List<HealthInput>> reasons)
+      implements Level {
+    public HealthMeasured {
+      reasons =
+          reasons == null || reasons.isEmpty()
+              ? null
+              : Collections.unmodifiableMap(new TreeMap<>(reasons));
+    }
+
+    public HealthMeasured(Health health) {
+      this(health, null);
+    }
+  }
 
   /** The circuit breaker changed its state. */
   @JsonTypeName("breaker-changed")

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  * Why a policy changed its answer.
  *
  * @param before the last measurement with the old answer; null if other rules gave that answer
- * @param inputs those that decide the change: with one of them at its old value, the policy answers
- *     differently. Without an old answer, the old value is that of an idle, healthy cluster. Empty
- *     if no single input decides
+ * @param inputs those without which the policy answers differently. For a restriction, that is with
+ *     the value of an idle, healthy cluster; for better service, with the old value. Empty if no
+ *     single input decides
  */
 public record DecisionBasis(@Nullable Health before, Health after, List<HealthInput> inputs) {
   public DecisionBasis {

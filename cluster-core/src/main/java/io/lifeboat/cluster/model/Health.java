@@ -48,7 +48,7 @@ public record Health(
         samples,
         0,
         1,
-        level,
+        ServiceLevel.NORMAL,
         levelAgeMillis);
   }
 

@@ -2,11 +2,16 @@ package io.lifeboat.cluster.degradation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
+import io.lifeboat.cluster.degradation.script.ScriptEngines;
 import io.lifeboat.cluster.model.DecisionBasis;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.HealthInput;
+import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -19,6 +24,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class DecidingInputsTest {
   private static final RequestClass BATCH =
@@ -41,11 +48,7 @@ class DecidingInputsTest {
                   : Treatment.FULL);
           return new PolicyTable(table);
         };
-    DecidingInputs last = null;
-    for (Health each : measurements) {
-      last = DecidingInputs.of(rules, each, rules.table(each), last);
-    }
-    return Objects.requireNonNull(last).basisOf(BATCH);
+    return after(rules, measurements).basisOf(BATCH);
   }
 
   @Test
@@ -83,6 +86,80 @@ class DecidingInputsTest {
   @Test
   void firstAnswerIsComparedWithIdleCluster() throws Exception {
     assertThat(basisAfter(health(231, 900, 70)).inputs()).containsExactly(HealthInput.QUEUE_DEPTH);
+  }
+
+  private static Health troubled(boolean hasLeader, boolean isIntact, int queue, long staleMs) {
+    return new Health(
+        true, hasLeader, 1, 0, 0, queue, isIntact, 5, 0, 500, staleMs, 0.5, ServiceLevel.NORMAL, 0);
+  }
+
+  private static DecidingInputs after(DecidingInputs.Rules rules, Health... measurements)
+      throws PolicyFaultException {
+    DecidingInputs last = null;
+    for (Health each : measurements) {
+      last = DecidingInputs.of(rules, each, rules.table(each), last);
+    }
+    return Objects.requireNonNull(last);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void reasonIsWhatKeepsSwitchOnAndNeverARecovery(PolicyLanguage language) throws Exception {
+    String script =
+        switch (language) {
+          case LUA ->
+              """
+              function decide(r, h)
+                if not h.leaderKnown then return "QUEUED" end
+                if r.kind == "SCAN" and (not h.checksumOk or h.staleMillis > 1000) then
+                  return "SHED"
+                end
+                return r.priority == "BATCH" and h.queueDepth > 200 and "SHED" or "FULL"
+              end
+              """;
+          case PYTHON ->
+              """
+              def decide(r, h):
+                  if not h.leaderKnown:
+                      return "QUEUED"
+                  if r.kind == "SCAN" and (not h.checksumOk or h.staleMillis > 1000):
+                      return "SHED"
+                  return "SHED" if r.priority == "BATCH" and h.queueDepth > 200 else "FULL"
+              """;
+        };
+    try (Policy policy = new ScriptEngines().load(PolicySource.of("wary", language, script))) {
+      DecidingInputs.Rules rules = health -> PolicyTable.of(policy, health);
+      Health damaged = troubled(true, false, 0, 0);
+      Health electing = troubled(false, false, 0, 0);
+
+      DecidingInputs elected = after(rules, damaged, electing, damaged);
+      assertThat(
+              elected.basisOf(new RequestClass(RequestKind.SCAN, RequestPriority.NORMAL)).inputs())
+          .containsExactly(HealthInput.CHECKSUM_OK);
+      assertThat(elected.basisOf(BATCH).inputs()).containsExactly(HealthInput.LEADER_KNOWN);
+
+      assertThat(after(rules, damaged, electing, damaged, troubled(true, false, 231, 0)).reasons())
+          .isEqualTo(
+              Map.of(
+                  DegradeSwitch.PAUSE_SCANS, List.of(HealthInput.CHECKSUM_OK),
+                  DegradeSwitch.SHED_BATCH, List.of(HealthInput.QUEUE_DEPTH)));
+
+      // The answer stays the same, while its reason changes.
+      Health both = troubled(true, false, 0, 2_000);
+      assertThat(after(rules, damaged, both).reasons())
+          .isEqualTo(Map.of(DegradeSwitch.PAUSE_SCANS, List.of()));
+      assertThat(after(rules, damaged, both, troubled(true, true, 0, 2_000)).reasons())
+          .isEqualTo(Map.of(DegradeSwitch.PAUSE_SCANS, List.of(HealthInput.STALE_MILLIS)));
+    }
+  }
+
+  @Test
+  void builtInRulesGiveEachSwitchItsOwnReason() throws Exception {
+    assertThat(after(BuiltInPolicy::table, troubled(false, false, 231, 0)).reasons())
+        .isEqualTo(
+            Map.of(
+                DegradeSwitch.SHED_BATCH, List.of(HealthInput.QUEUE_DEPTH),
+                DegradeSwitch.QUEUE_WRITES, List.of(HealthInput.LEADER_KNOWN)));
   }
 
   @Test

@@ -25,6 +25,7 @@ import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** What is told of degradation. */
 final class DegradationSamples {
@@ -96,7 +97,8 @@ final class DegradationSamples {
                     new DecisionBasis(health, health, List.of(HealthInput.QUEUE_DEPTH)))));
     facts.addAll(
         List.of(
-            new Fact.HealthMeasured(health),
+            new Fact.HealthMeasured(
+                health, Map.of(DegradeSwitch.SHED_BATCH, List.of(HealthInput.QUEUE_DEPTH))),
             new Fact.BreakerChanged(open),
             new Fact.GatewayFigures(
                 250,

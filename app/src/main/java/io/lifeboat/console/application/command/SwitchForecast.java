@@ -12,6 +12,7 @@ import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.CustomerExperience;
+import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.TrafficSummary;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,9 @@ import java.util.function.Predicate;
 
 /** What the degrade switches take from the present load, or would take if they were turned on. */
 public final class SwitchForecast {
+  /** Requests that are under way at the end of a short period look like this many a second. */
+  private static final double UNDER_WAY = 8;
+
   private final ConsoleState state;
   private final TrafficSummary traffic;
   private final boolean isShop;
@@ -29,7 +33,12 @@ public final class SwitchForecast {
    * @param loadShare their share of the offered work, from 0 to 1
    * @param answeredPerSecond as many of them as the replicas can answer
    */
-  public record Effect(double perSecond, double loadShare, double answeredPerSecond) {}
+  public record Effect(double perSecond, double loadShare, double answeredPerSecond) {
+    /** Whether so many of them stay unanswered that the switch moves the overload. */
+    public boolean fallsShort() {
+      return answeredPerSecond < 0.95 * perSecond;
+    }
+  }
 
   private SwitchForecast(ConsoleState state, TrafficSummary traffic) {
     this.state = state;
@@ -121,6 +130,20 @@ public final class SwitchForecast {
       left = Math.max(0, left - work);
     }
     return new Effect(perSecond, share, answered);
+  }
+
+  /** What the replicas have made of the reads that the switch has sent to them since its flip. */
+  public Effect measureStaleReads() {
+    RequestRates reads =
+        TrafficSummary.of(state)
+            .orElse(traffic)
+            .sum(each -> affects(DegradeSwitch.STALE_READS, each));
+    // Behind a growing queue, reads fail only some seconds later.
+    double asked = Math.max(reads.ended(), reads.offered());
+    return new Effect(
+        asked - reads.ended() > UNDER_WAY ? asked : reads.ended(),
+        effectOf(DegradeSwitch.STALE_READS).loadShare(),
+        reads.served() + reads.stale());
   }
 
   private double work(Predicate<RequestClass> which) {

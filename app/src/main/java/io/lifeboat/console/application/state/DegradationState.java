@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
+import io.lifeboat.cluster.model.HealthInput;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.RequestClass;
@@ -57,7 +58,7 @@ public record DegradationState(
           null,
           Map.of(),
           List.of(),
-          new HealthHistory(Chronicle.ofCapacity(HEALTHS)),
+          new HealthHistory(Chronicle.ofCapacity(HEALTHS), Map.of()),
           new GatewayState(null, Chronicle.ofCapacity(FIGURES), Chronicle.ofCapacity(FLIPS)),
           new PolicyState(null, null, null, null, null),
           Chronicle.ofCapacity(TRACE),
@@ -123,8 +124,16 @@ public record DegradationState(
   /** One measurement for policies. */
   public record HealthSnapshot(long atMicros, Health health) {}
 
-  /** The latest measurements, oldest first, at most {@value #HEALTHS}, which is five minutes. */
-  public record HealthHistory(Chronicle<HealthSnapshot> recent) {
+  /**
+   * What the policy was given, and what it reacts to.
+   *
+   * @param recent the latest measurements, oldest first, at most {@value #HEALTHS}, which is five
+   *     minutes
+   * @param reasons for each switch that the policy wants on now, inputs without which it would be
+   *     off
+   */
+  public record HealthHistory(
+      Chronicle<HealthSnapshot> recent, Map<DegradeSwitch, List<HealthInput>> reasons) {
 
     public @Nullable Health latest() {
       return recent.isEmpty() ? null : recent.getLast().health();

@@ -71,29 +71,29 @@ public final class DecisionCause {
   /** "the queue went from 198 to 231 requests", "no leader is known". */
   private static List<Text> describeChanges(DecisionBasis basis, Health before) {
     return basis.inputs().stream()
-        .map(input ->
-            isCondition(input)
-                ? describeValue(input, basis.after())
-                : Text.of(
-                    DegradationMsg.INPUT_WENT,
-                    INPUTS.text(input),
-                    describeValue(input, before),
-                    describeValue(input, basis.after())))
+        .map(input -> describeChange(input, before, basis.after()))
         .toList();
   }
 
-  /**
-   * "it reacts to the queue", for a line that stays. The values of that moment would soon be
-   * outdated, so only a condition that still holds is quoted.
-   */
-  public static List<Text> describeInputs(DecisionBasis basis, Health now) {
-    return basis.inputs().stream()
-        .map(input ->
-            isCondition(input)
-                    && describeValue(input, now).equals(describeValue(input, basis.after()))
-                ? describeValue(input, now)
-                : Text.of(DegradationMsg.REACTS_TO, INPUTS.text(input)))
-        .toList();
+  private static Text describeChange(HealthInput input, Health before, Health after) {
+    Text from = describeValue(input, before);
+    Text to = describeValue(input, after);
+    if (isCondition(input)) {
+      return to;
+    }
+    return from.equals(to)
+        ? describeReason(input)
+        : Text.of(DegradationMsg.INPUT_WENT, INPUTS.text(input), from, to);
+  }
+
+  /** What holds a restriction in place. A figure would soon be outdated, so none is quoted. */
+  public static Text describeReason(HealthInput input) {
+    return switch (input) {
+      case HAS_QUORUM -> Text.of(DegradationMsg.QUORUM_NO);
+      case LEADER_KNOWN -> Text.of(DegradationMsg.LEADER_NO);
+      case CHECKSUM_OK -> Text.of(DegradationMsg.VALUE_WRONG);
+      default -> Text.of(DegradationMsg.REACTS_TO, INPUTS.text(input));
+    };
   }
 
   /** Whether its value is a clause by itself. */

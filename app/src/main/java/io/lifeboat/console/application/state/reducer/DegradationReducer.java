@@ -5,7 +5,6 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.DegradeSwitch;
-import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -129,12 +129,14 @@ final class DegradationReducer {
     return changes;
   }
 
-  static DegradationState withHealth(DegradationState before, Health health, long at) {
+  static DegradationState withHealth(DegradationState before, Fact.HealthMeasured f, long at) {
     return with(
         before,
         draft ->
             draft.health =
-                new HealthHistory(draft.health.recent().plus(new HealthSnapshot(at, health))));
+                new HealthHistory(
+                    draft.health.recent().plus(new HealthSnapshot(at, f.health())),
+                    Objects.requireNonNullElse(f.reasons(), Map.of())));
   }
 
   static DegradationState withBreaker(DegradationState before, BreakerView breaker) {

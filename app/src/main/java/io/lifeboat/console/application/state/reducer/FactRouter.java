@@ -191,8 +191,7 @@ record FactRouter(StateBuilder builder) {
               DegradationReducer.onHandlingChanged(
                   builder.degradation, f, builder.sequence, builder.at);
       case Fact.HealthMeasured f ->
-          builder.degradation =
-              DegradationReducer.withHealth(builder.degradation, f.health(), builder.at);
+          builder.degradation = DegradationReducer.withHealth(builder.degradation, f, builder.at);
       case Fact.BreakerChanged f ->
           builder.degradation = DegradationReducer.withBreaker(builder.degradation, f.breaker());
       case Fact.GatewayFigures f -> onGatewayFigures(f);

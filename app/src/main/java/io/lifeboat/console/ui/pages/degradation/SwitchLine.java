@@ -1,8 +1,8 @@
 package io.lifeboat.console.ui.pages.degradation;
 
 import io.lifeboat.cluster.model.ClassTreatment;
-import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.HealthInput;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TreatmentCause;
@@ -12,7 +12,6 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.DegradationState.SwitchState;
-import io.lifeboat.console.application.state.DegradationState.TraceEntry;
 import io.lifeboat.console.application.state.narration.DecisionCause;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.KeysByName;
@@ -22,7 +21,6 @@ import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -95,11 +93,28 @@ final class SwitchLine {
               degradeSwitch == DegradeSwitch.STALE_READS
                   ? DegradationPanelMsg.LINE_READS_REFUSED
                   : DegradationPanelMsg.LINE_NO_EFFECT));
-    } else if (isForcedOn && forecast != null && freesLoad(degradeSwitch, state)) {
-      parts.add(
-          Text.of(DegradationPanelMsg.FREES, 100 * forecast.effectOf(degradeSwitch).loadShare()));
+    } else if (isForcedOn && forecast != null) {
+      describeEffect(degradeSwitch, state, forecast).ifPresent(parts::add);
     }
     return List.copyOf(parts);
+  }
+
+  /** A refusal always frees its share. Stale reads do so only if the replicas answer them. */
+  private static Optional<Text> describeEffect(
+      DegradeSwitch degradeSwitch, ConsoleState state, SwitchForecast forecast) {
+    SwitchForecast.Effect effect =
+        degradeSwitch == DegradeSwitch.STALE_READS
+            ? forecast.measureStaleReads()
+            : forecast.effectOf(degradeSwitch);
+    if (degradeSwitch == DegradeSwitch.STALE_READS && effect.fallsShort()) {
+      return Optional.of(describeShortfall(DegradationPanelMsg.REPLICAS_SHORT, effect));
+    }
+    return Optional.of(Text.of(DegradationPanelMsg.FREES, 100 * effect.loadShare()))
+        .filter(_ -> freesLoad(degradeSwitch, state));
+  }
+
+  private static Text describeShortfall(DegradationPanelMsg key, SwitchForecast.Effect effect) {
+    return Text.of(key, (long) effect.answeredPerSecond(), Math.round(effect.perSecond()));
   }
 
   private static Text describeCause(DegradeSwitch degradeSwitch, DegradationState degradation) {
@@ -114,41 +129,20 @@ final class SwitchLine {
             .max(Comparator.naturalOrder())
             .orElse(null);
     return switch (cause) {
-      case POLICY ->
-          findBasis(degradeSwitch, degradation)
-              .filter(basis -> !basis.inputs().isEmpty())
-              .map(basis ->
-                  Text.of(
-                      DegradationPanelMsg.LINE_POLICY_BECAUSE,
-                      DecisionCause.describeInputs(
-                          basis,
-                          Objects.requireNonNullElse(
-                              degradation.health().latest(), basis.after()))))
-              .orElse(Text.of(DegradationPanelMsg.LINE_POLICY));
+      case POLICY -> {
+        List<HealthInput> reasons =
+            degradation.health().reasons().getOrDefault(degradeSwitch, List.of());
+        yield reasons.isEmpty()
+            ? Text.of(DegradationPanelMsg.LINE_POLICY)
+            : Text.of(
+                DegradationPanelMsg.LINE_POLICY_BECAUSE,
+                reasons.stream().map(DecisionCause::describeReason).toList());
+      }
       case LEVEL -> Text.of(DegradationPanelMsg.LINE_LEVEL);
       case NO_QUORUM -> Text.of(DegradationPanelMsg.LINE_NO_QUORUM);
       case SWITCH -> Text.of(DegradationPanelMsg.LINE_OTHER_SWITCH);
       case null, default -> Text.of(DegradationPanelMsg.LINE_IMPLIED);
     };
-  }
-
-  /** The inputs of the last decision that turned this switch on, if the policy's answer changed. */
-  private static Optional<DecisionBasis> findBasis(
-      DegradeSwitch degradeSwitch, DegradationState degradation) {
-    List<DegradationState.TraceEntry> trace = degradation.trace();
-    return trace.reversed().stream()
-        .filter(entry ->
-            entry.changes().stream()
-                .filter(each ->
-                    degradation
-                        .treatment(each.kind(), each.priority())
-                        .filter(now -> now.treatment() == each.to())
-                        .isPresent())
-                .anyMatch(each ->
-                    SwitchForecast.explains(
-                        degradeSwitch, new RequestClass(each.kind(), each.priority()), each.to())))
-        .findFirst()
-        .map(TraceEntry::basis);
   }
 
   /** Without a quorum, load is not the problem. */
@@ -175,8 +169,8 @@ final class SwitchLine {
       if (degradeSwitch == DegradeSwitch.PAUSE_SCANS && CustomerExperience.isShop(state)) {
         return Text.of(ShopMsg.WOULD_FREE_SEARCHES, percent, perSecond);
       }
-      return isStale && effect.answeredPerSecond() < 0.95 * effect.perSecond()
-          ? Text.of(DegradationPanelMsg.WOULD_FREE_BUT, percent, perSecond, answered)
+      return isStale && effect.fallsShort()
+          ? describeShortfall(DegradationPanelMsg.WOULD_OVERLOAD_REPLICAS, effect)
           : Text.of(DegradationPanelMsg.WOULD_FREE, percent, perSecond);
     }
     if (isStale) {

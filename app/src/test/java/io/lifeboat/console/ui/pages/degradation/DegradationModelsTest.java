@@ -3,6 +3,8 @@ package io.lifeboat.console.ui.pages.degradation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.BreakerState;
+import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.DecisionBasis;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Health;
@@ -10,6 +12,8 @@ import io.lifeboat.cluster.model.HealthInput;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
 import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.RequestKind;
+import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -23,7 +27,10 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DegradationModelsTest {
 
@@ -96,10 +103,10 @@ class DegradationModelsTest {
   }
 
   @Test
-  void switchOfPolicyNamesDecidingInputWithoutItsOldValue() {
+  void switchOfPolicyNamesOnlyWhatKeepsItOnNow() {
     Health slow = Degradations.health(true, 1_200);
     DecisionBasis basis =
-        new DecisionBasis(Degradations.health(true, 900), slow, List.of(HealthInput.P99_MILLIS));
+        new DecisionBasis(Degradations.health(false, 900), slow, List.of(HealthInput.LEADER_KNOWN));
     Facts facts =
         Facts.healthy(3)
             .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.NORMAL), slow))
@@ -116,8 +123,58 @@ class DegradationModelsTest {
                     null))
             .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.REDUCED), slow, basis));
 
+    // Older recordings have no reasons, and the cause of a change is none.
+    assertThat(line(DegradeSwitch.SHED_BATCH, facts)).containsExactly("On by the policy");
+
+    facts.add(
+        new Fact.HealthMeasured(
+            slow, Map.of(DegradeSwitch.SHED_BATCH, List.of(HealthInput.P99_MILLIS))));
     assertThat(line(DegradeSwitch.SHED_BATCH, facts))
         .containsExactly("On by the policy: it reacts to the 99th percentile");
+
+    facts.add(
+        new Fact.HealthMeasured(
+            slow, Map.of(DegradeSwitch.PAUSE_SCANS, List.of(HealthInput.P99_MILLIS))));
+    assertThat(line(DegradeSwitch.SHED_BATCH, facts)).containsExactly("On by the policy");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "120, 120, 0, 0, frees 100 %",
+    "9, 8, 0, 0, frees 100 %",
+    "120, 69, 0, 0, replicas answer only 276 of 480 / s",
+    "120, 69, 0, 51, replicas answer only 276 of 480 / s",
+    "120, 69, 51, 0, replicas answer only 276 of 480 / s",
+    "1, 0, 0, 1, replicas answer only 0 of 4 / s"
+  })
+  void staleReadsFreeLoadOnlyIfReplicasAnswerThem(
+      long arrived, long stale, long refused, long timedOut, String effect) {
+    ClassFigures reads =
+        new ClassFigures(
+            RequestKind.LINEARIZABLE_READ,
+            RequestPriority.NORMAL,
+            0,
+            stale,
+            0,
+            refused,
+            0,
+            timedOut,
+            arrived);
+    Facts facts =
+        Facts.healthy(3)
+            .add(Degradations.turned(DegradeSwitch.STALE_READS, SwitchPosition.FORCED_ON))
+            .add(
+                new Fact.GatewayFigures(
+                    250,
+                    List.of(reads),
+                    List.of(),
+                    Degradations.breaker(BreakerState.CLOSED),
+                    0,
+                    0,
+                    0,
+                    0));
+
+    assertThat(line(DegradeSwitch.STALE_READS, facts)).containsExactly("On by Ada", effect);
   }
 
   @Test
