@@ -216,7 +216,7 @@ public final class DegradationController implements AutoCloseable {
           GatewayRules.of(table, Decisions.decide(withoutLoad, level, positions, health), health);
       if (context.facts.nowMicros() - reportedMicros >= HEALTH_MICROS) {
         reportedMicros = context.facts.nowMicros();
-        context.publish(new Fact.HealthMeasured(health), null);
+        context.publish(new Fact.HealthMeasured(health, given.inputs().reasons()), null);
       }
     } else {
       replicas.acceptCurrentSince(0);
