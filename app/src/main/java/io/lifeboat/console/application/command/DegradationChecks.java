@@ -8,13 +8,12 @@ import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
-import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
-import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DegradationState.LevelState;
 import io.lifeboat.console.application.state.DegradationState.SwitchState;
+import io.lifeboat.console.application.state.reducer.ServiceJudge;
 import io.lifeboat.console.application.text.DegradationMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Phrases;
@@ -87,12 +86,7 @@ final class DegradationChecks {
    * decides.
    */
   static Availability checkReplicable(boolean local, ConsoleState state) {
-    boolean lost = state.service().voters() > 0 && state.service().margin() < 0;
-    Topology topology = state.topology();
-    boolean outOfReach =
-        topology.hasQuorum()
-            && topology.marginForClient(null, node -> topology.isLinked(NodeId.CLIENT, node)) < 0;
-    return local || !(lost || outOfReach)
+    return local || !ServiceJudge.lacksQuorum(state.service(), state.topology())
         ? ALLOWED
         : refused(FailReason.NO_LEADER, DegradationMsg.CANNOT_REPLICATE);
   }

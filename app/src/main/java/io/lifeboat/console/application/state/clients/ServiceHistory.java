@@ -3,7 +3,6 @@ package io.lifeboat.console.application.state.clients;
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.console.application.state.ConsoleState;
-import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +74,7 @@ public record ServiceHistory(
   }
 
   private static List<Stall> stalls(ConsoleState state, long from, long to) {
-    return state.timeline().clients().within(from, to).stream()
-        .filter(each -> each.value() == ClientAvailability.UNAVAILABLE)
+    return state.timeline().stalls().within(from, to).stream()
         .map(each -> new Stall(Math.max(from, each.fromMicros()), Math.min(to, each.endMicros(to))))
         .filter(each -> each.toMicros > each.fromMicros)
         .toList();

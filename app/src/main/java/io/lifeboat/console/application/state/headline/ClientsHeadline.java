@@ -83,7 +83,8 @@ final class ClientsHeadline {
         .filter(period -> period.value() == ClientAvailability.UNAVAILABLE)
         .findFirst()
         .filter(outage -> !state.timeline().hasFaultSince(outage.endMicros(now)))
-        .map(outage -> Duration.ofNanos((outage.endMicros(now) - outage.fromMicros()) * 1_000))
+        .map(outage ->
+            Duration.ofNanos(state.timeline().outageMicrosAt(outage.endMicros(now)) * 1_000))
         .filter(length -> length.toSeconds() > 0);
   }
 }

@@ -8,6 +8,8 @@ import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceState;
+import io.lifeboat.console.application.state.timeline.ClientAvailability;
+import io.lifeboat.console.application.state.timeline.Interval;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
@@ -95,7 +97,14 @@ final class ClientEvents {
 
   /** Names the length of the whole outage. The fact leaves out the time with only refusals. */
   static EventText available(NarrationContext context, Fact.ServiceAvailable f) {
-    long outageMicros = context.before().timeline().currentOutageMicros(context.atMicros());
+    Interval<ClientAvailability> service = context.after().timeline().clients().openInterval();
+    if (service != null && service.value() == ClientAvailability.UNAVAILABLE) {
+      return clientEvent(
+          Severity.NOTICE,
+          Text.of(FactsMsg.REPLICAS_ANSWER),
+          Text.of(FactsMsg.REPLICAS_ANSWER_WHY));
+    }
+    long outageMicros = context.before().timeline().outageMicrosAt(context.atMicros());
     long outageMs = Math.max(f.unavailableMs(), Math.round(outageMicros / 1_000.0));
     return clientEvent(
             Severity.NOTICE,

@@ -221,7 +221,8 @@ record FactRouter(StateBuilder builder) {
         builder.downSinceMicros = null;
         builder.run = builder.run.withClientsServed();
         builder.timeline =
-            TimelineReducer.markAvailable(builder.timeline, builder.at, builder.sequence);
+            TimelineReducer.markAnswered(
+                builder.timeline, ServiceJudge.isLeaderless(builder), builder.at, builder.sequence);
       }
     }
   }
@@ -314,7 +315,13 @@ record FactRouter(StateBuilder builder) {
       builder.structureChanged = true;
     }
     builder.timeline =
-        TimelineReducer.onOperations(builder.timeline, f, builder.at, builder.sequence);
+        TimelineReducer.onOperations(
+            builder.timeline,
+            f,
+            ServiceJudge.isLeaderless(builder),
+            builder.workload.enabled(),
+            builder.at,
+            builder.sequence);
   }
 
   /**

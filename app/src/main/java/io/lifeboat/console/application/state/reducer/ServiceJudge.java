@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state.reducer;
 import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.BreakerView;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.ElectionWinner;
 import io.lifeboat.cluster.quorum.Topology;
@@ -54,6 +55,28 @@ public final class ServiceJudge {
             || margin < 0
             || (ready && voters == 1),
         downSinceMicros);
+  }
+
+  /** Whether the quorum is lost, or out of the clients' reach. */
+  public static boolean lacksQuorum(ServiceState service, Topology topology) {
+    return (service.voters() > 0 && service.margin() < 0)
+        || (topology.hasQuorum()
+            && topology.marginForClient(null, node -> topology.isLinked(NodeId.CLIENT, node)) < 0);
+  }
+
+  /**
+   * Whether an answer can only be a replica's. A new leader may answer before it is reported, and a
+   * trainee learns late that the quorum is back, so those count only while reads go to replicas.
+   */
+  static boolean isLeaderless(StateBuilder state) {
+    ServiceState service = state.service;
+    if (service.status() == ServiceStatus.UNKNOWN) {
+      return false;
+    }
+    boolean lacksQuorum = lacksQuorum(service, state.cluster.topology());
+    return state.degradation.isOn(DegradeSwitch.STALE_READS)
+        ? lacksQuorum || !service.leaderReady()
+        : lacksQuorum && !state.ledger.hidden();
   }
 
   /** Without a leader, the term of the members that could elect one. */

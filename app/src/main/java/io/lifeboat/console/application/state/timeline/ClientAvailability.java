@@ -4,9 +4,9 @@ package io.lifeboat.console.application.state.timeline;
 public enum ClientAvailability {
   /** Operations were acknowledged. */
   SERVED,
-  /** All requests were refused with a reason. */
+  /** All requests were refused with a reason, although there was a quorum. */
   REFUSED,
-  /** There were requests, but none was acknowledged. */
+  /** An outage: no request was acknowledged, or only replicas answered for lack of a leader. */
   UNAVAILABLE,
   /** There were no requests, so the status is not defined. */
   IDLE,

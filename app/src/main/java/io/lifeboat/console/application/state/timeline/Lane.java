@@ -90,6 +90,11 @@ public final class Lane<V> {
     return rest.withValue(value, atMicros, sequence);
   }
 
+  /** Leaves a gap in the current period, if there is one. */
+  Lane<V> interrupt(long fromMicros, long untilMicros, long sequence) {
+    return open == null ? this : end(fromMicros).withValue(open.value(), untilMicros, sequence);
+  }
+
   /** Ends the current period. */
   Lane<V> end(long atMicros) {
     if (open == null) {

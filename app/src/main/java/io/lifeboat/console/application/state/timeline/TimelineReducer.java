@@ -29,7 +29,7 @@ public final class TimelineReducer {
             : before.leadership().withValue(leadership, atMicros, sequence);
     return lanes.equals(before.nodes()) && leaders == before.leadership()
         ? before
-        : before.withLanes(lanes, before.clients(), leaders);
+        : before.withLanes(lanes, leaders);
   }
 
   private static List<NodeLanes> updateLanes(
@@ -46,20 +46,33 @@ public final class TimelineReducer {
   }
 
   /**
-   * Adds the client operations of a period. Other facts show whether the service was unavailable.
+   * Adds the client operations of a period.
+   *
+   * @param isLeaderless whether clients get at most a refusal or a replica's answer, which neither
+   *     prevents nor ends an outage
+   * @param hasLoad whether a period without requests is only the gap between two of them
    */
   public static TimelineState onOperations(
-      TimelineState before, Fact.ClientOperations period, long atMicros, long sequence) {
-    Interval<ClientAvailability> open = before.clients().openInterval();
-    if (open != null && open.value() == ClientAvailability.UNAVAILABLE) {
-      return before;
-    }
+      TimelineState before,
+      Fact.ClientOperations period,
+      boolean isLeaderless,
+      boolean hasLoad,
+      long atMicros,
+      long sequence) {
     ClientAvailability got = availabilityOf(period);
-    if (got == null) {
+    boolean isStalled = before.stalls().openInterval() != null;
+    if (got == null && !isStalled) {
       return before;
     }
-    long from = atMicros - period.periodMs() * MICROS_PER_MS;
-    return withClients(before, before.clients().withValue(got, from, sequence));
+    boolean isDown = isStalled || (isLeaderless && period.acknowledgedWrites() == 0);
+    ClientAvailability value =
+        got == null || (isDown && (hasLoad || got != ClientAvailability.IDLE))
+            ? ClientAvailability.UNAVAILABLE
+            : got;
+    // The leader may have answered until the end of the period in which it was lost.
+    boolean mayHaveServed = isDown && got == ClientAvailability.SERVED;
+    long from = mayHaveServed ? atMicros : atMicros - period.periodMs() * MICROS_PER_MS;
+    return before.withClients(before.clients().withValue(value, from, sequence), before.stalls());
   }
 
   /**
@@ -79,15 +92,19 @@ public final class TimelineReducer {
   /** Marks the service as unavailable from a time before this fact. */
   public static TimelineState markUnavailable(
       TimelineState before, long sinceMicros, long sequence) {
-    return withClients(
-        before,
-        before.clients().withValueSince(ClientAvailability.UNAVAILABLE, sinceMicros, sequence));
+    return before.withClients(
+        before.clients().withValueSince(ClientAvailability.UNAVAILABLE, sinceMicros, sequence),
+        before.stalls().withValue(ClientAvailability.UNAVAILABLE, sinceMicros, sequence));
   }
 
-  /** Marks the service as available, because a request was acknowledged. */
-  public static TimelineState markAvailable(TimelineState before, long atMicros, long sequence) {
-    return withClients(
-        before, before.clients().withValue(ClientAvailability.SERVED, atMicros, sequence));
+  /** Marks that a request was answered, which ends the outage unless only a replica can answer. */
+  public static TimelineState markAnswered(
+      TimelineState before, boolean isLeaderless, long atMicros, long sequence) {
+    return before.withClients(
+        isLeaderless
+            ? before.clients()
+            : before.clients().withValue(ClientAvailability.SERVED, atMicros, sequence),
+        before.stalls().end(atMicros));
   }
 
   /** Marks a sleep of this machine, which interrupts an outage and a time without a leader. */
@@ -97,22 +114,17 @@ public final class TimelineReducer {
     Lane<ClientAvailability> clients =
         before.clients().withValue(ClientAvailability.PAUSED, fromMicros, sequence);
     Interval<LeadershipSpan> span = before.leadership().openInterval();
-    Lane<LeadershipSpan> leadership = before.leadership();
-    if (span != null && span.value().leader() == null) {
-      leadership = leadership.end(fromMicros).withValue(span.value(), untilMicros, sequence);
-    }
-    return before.withLanes(
-        before.nodes(),
-        service == null
-            ? clients.end(untilMicros)
-            : clients.withValue(service.value(), untilMicros, sequence),
-        leadership);
-  }
-
-  private static TimelineState withClients(TimelineState before, Lane<ClientAvailability> clients) {
-    return clients == before.clients()
-        ? before
-        : before.withLanes(before.nodes(), clients, before.leadership());
+    return before
+        .withLanes(
+            before.nodes(),
+            span != null && span.value().leader() == null
+                ? before.leadership().interrupt(fromMicros, untilMicros, sequence)
+                : before.leadership())
+        .withClients(
+            service == null
+                ? clients.end(untilMicros)
+                : clients.withValue(service.value(), untilMicros, sequence),
+            before.stalls().interrupt(fromMicros, untilMicros, sequence));
   }
 
   /** Records that a fault reached another phase. */
@@ -142,7 +154,8 @@ public final class TimelineReducer {
   /** Ends all periods at the end of the run. */
   public static TimelineState onRunEnded(TimelineState before, long atMicros) {
     List<NodeLanes> lanes = before.nodes().stream().map(lane -> lane.end(atMicros)).toList();
-    return before.withLanes(
-        lanes, before.clients().end(atMicros), before.leadership().end(atMicros));
+    return before
+        .withLanes(lanes, before.leadership().end(atMicros))
+        .withClients(before.clients().end(atMicros), before.stalls().end(atMicros));
   }
 }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param endedFaults faults that have ended, ordered by end time, bounded
  * @param activeFaults active faults, ordered by start time
  * @param clients the status of the service
+ * @param stalls the parts of the outages in which no request at all was answered
  * @param leadership the leaders
  * @param marks in the order of their facts, bounded
  */
@@ -25,6 +26,7 @@ public record TimelineState(
     Chronicle<FaultSpan> endedFaults,
     List<FaultSpan> activeFaults,
     Lane<ClientAvailability> clients,
+    Lane<ClientAvailability> stalls,
     Lane<LeadershipSpan> leadership,
     Chronicle<TimelineMark> marks) {
 
@@ -44,6 +46,7 @@ public record TimelineState(
           List.of(),
           Lane.ofCapacity(INTERVALS),
           Lane.ofCapacity(INTERVALS),
+          Lane.ofCapacity(INTERVALS),
           Chronicle.ofCapacity(MARKS));
 
   public TimelineState {
@@ -51,31 +54,37 @@ public record TimelineState(
     activeFaults = List.copyOf(activeFaults);
   }
 
-  TimelineState withLanes(
-      List<NodeLanes> ofNodes, Lane<ClientAvailability> ofClients, Lane<LeadershipSpan> ofLeaders) {
-    return new TimelineState(ofNodes, endedFaults, activeFaults, ofClients, ofLeaders, marks);
+  TimelineState withLanes(List<NodeLanes> ofNodes, Lane<LeadershipSpan> ofLeaders) {
+    return new TimelineState(ofNodes, endedFaults, activeFaults, clients, stalls, ofLeaders, marks);
+  }
+
+  TimelineState withClients(Lane<ClientAvailability> ofClients, Lane<ClientAvailability> ofStalls) {
+    return ofClients == clients && ofStalls == stalls
+        ? this
+        : new TimelineState(
+            nodes, endedFaults, activeFaults, ofClients, ofStalls, leadership, marks);
   }
 
   TimelineState withFaults(Chronicle<FaultSpan> ended, List<FaultSpan> active) {
-    return new TimelineState(nodes, ended, active, clients, leadership, marks);
+    return new TimelineState(nodes, ended, active, clients, stalls, leadership, marks);
   }
 
   /** Adds an event without a duration. */
   public TimelineState plus(TimelineMark mark) {
     return new TimelineState(
-        nodes, endedFaults, activeFaults, clients, leadership, marks.plus(mark));
+        nodes, endedFaults, activeFaults, clients, stalls, leadership, marks.plus(mark));
   }
 
   public Optional<NodeLanes> lanes(NodeId node) {
     return nodes.stream().filter(lanes -> lanes.node().equals(node)).findFirst();
   }
 
-  /** How long the current outage has lasted, without this machine's sleeps; 0 if there is none. */
-  public long currentOutageMicros(long nowMicros) {
-    return clients.within(0, Long.MAX_VALUE).reversed().stream()
+  /** How long an outage had lasted at this moment, without this machine's sleeps; 0 outside one. */
+  public long outageMicrosAt(long micros) {
+    return clients.within(0, micros - 1).reversed().stream()
         .filter(each -> each.value() != ClientAvailability.PAUSED)
         .takeWhile(each -> each.value() == ClientAvailability.UNAVAILABLE)
-        .mapToLong(each -> each.endMicros(nowMicros) - each.fromMicros())
+        .mapToLong(each -> Math.min(micros, each.endMicros(micros)) - each.fromMicros())
         .sum();
   }
 

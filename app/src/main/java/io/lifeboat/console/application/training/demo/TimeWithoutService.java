@@ -5,8 +5,8 @@ import io.lifeboat.console.application.state.timeline.ClientAvailability;
 import io.lifeboat.console.application.state.timeline.Interval;
 
 /**
- * How long clients sent requests and none was served. The cluster's start and the sleeps of the
- * machine do not count.
+ * How long an outage lasted, or all requests were refused. The cluster's start and the sleeps of
+ * the machine do not count.
  *
  * @param lastMicros the length of the latest such time; 0 if there was none
  * @param isOngoing whether that time still lasts

@@ -107,11 +107,10 @@ record StatusModel(
     if (pause != null && state.nowMicros() - pause.untilMicros() < PAUSE_SHOWN_MICROS) {
       return new StateLabel(Tone.UNKNOWN, FrameMsg.STATE_PAUSED);
     }
-    Long since = state.service().downSinceMicros();
-    return since == null || state.nowMicros() - since < MICROS_PER_SECOND
+    long seconds = state.timeline().outageMicrosAt(state.nowMicros()) / MICROS_PER_SECOND;
+    return seconds == 0
         ? new StateLabel(Tone.DOWN, FrameMsg.STATE_DOWN)
-        : new StateLabel(
-            Tone.DOWN, FrameMsg.STATE_DOWN_FOR, (state.nowMicros() - since) / MICROS_PER_SECOND);
+        : new StateLabel(Tone.DOWN, FrameMsg.STATE_DOWN_FOR, seconds);
   }
 
   private static StateLabel servingLabel(ConsoleState state) {

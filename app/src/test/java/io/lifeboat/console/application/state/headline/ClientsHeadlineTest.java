@@ -81,7 +81,7 @@ class ClientsHeadlineTest {
     facts.add(new Fact.ServiceUnavailable(facts.state().nowMicros())).load(2, Served.NOT_SENT);
     facts.add(new Fact.MachinePaused(60_000)).pause(60_000).load(2, Served.NOT_SENT);
     facts.add(new Fact.ServiceAvailable(4_000)).load(4, Served.ALL);
-    assertThat(said(facts)).containsPattern("after an outage of \\d\\.\\d s");
+    assertThat(said(facts)).contains("after an outage of 4.0 s");
   }
 
   @Test

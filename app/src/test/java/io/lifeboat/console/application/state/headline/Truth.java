@@ -40,6 +40,11 @@ final class Truth {
   boolean hasLoad = true;
   private long downSinceMicros;
 
+  /** When a request was last served in full, and whether others got less since then. */
+  private long servedMicros;
+
+  private boolean isMakeshift;
+
   /** The length of the last outage that has ended. */
   long outageMicros;
 
@@ -67,6 +72,7 @@ final class Truth {
           if (reports.stream().anyMatch(due -> due.counts().notServed() > 0)) {
             failureReportedMicros = record.atMicros();
           }
+          noteFullService(reports, at);
         }
       }
       case Fact.NodeStarted f -> runs(f.node());
@@ -188,5 +194,17 @@ final class Truth {
   private boolean isLinked(NodeId a, NodeId b) {
     return List.of(new Link(a, b), new Link(b, a)).stream()
         .noneMatch(link -> cut.contains(link) || refused.contains(link));
+  }
+
+  /** An outage includes the time in which clients got only refusals and replicas' answers. */
+  private void noteFullService(List<DueRequests> reports, long at) {
+    if (reports.stream().anyMatch(due -> due.counts().served() > 0)) {
+      outageMicros = isMakeshift ? Math.max(outageMicros, at - servedMicros) : outageMicros;
+      servedMicros = at;
+      isMakeshift = false;
+    } else {
+      isMakeshift |=
+          reports.stream().anyMatch(due -> due.counts().fromReplica() + due.counts().refused() > 0);
+    }
   }
 }

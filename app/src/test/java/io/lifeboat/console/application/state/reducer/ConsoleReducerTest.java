@@ -382,6 +382,7 @@ class ConsoleReducerTest {
   void endOfOutageNamesItsWholeLengthIncludingRefusals() {
     Facts facts = Facts.healthy(3).killed(1).killed(2);
     facts.add(new Fact.ServiceUnavailable(facts.state().nowMicros())).pause(12_000);
+    facts.add(new Fact.NodeStarted(N2, 1, 0)).ready(3, 2);
     ConsoleState served = facts.add(new Fact.ServiceAvailable(5_000)).state();
 
     assertThat(served.events())
@@ -395,6 +396,7 @@ class ConsoleReducerTest {
     facts.add(new Fact.ServiceUnavailable(facts.state().nowMicros())).pause(7_000);
     facts.add(new Fact.MachinePaused(60_000)).pause(65_000);
     facts.add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT.withEnabled(false)));
+    facts.add(new Fact.NodeStarted(N2, 1, 0)).ready(3, 2);
     ConsoleState served = facts.add(new Fact.ServiceAvailable(5_000)).state();
 
     assertThat(served.events())

@@ -346,13 +346,11 @@ public final class ScoreCalculator {
     }
     long slow = 0;
     for (Interval<ClientAvailability> gap :
-        state.timeline().clients().within(time.begunMicros(), time.nowMicros())) {
+        state.timeline().stalls().within(time.begunMicros(), time.nowMicros())) {
       long from = Math.max(time.begunMicros(), gap.fromMicros());
       long to = gap.endMicros(time.nowMicros());
       RequestCounts due = account.between(from - ServiceAccount.SLOT_MICROS, to).counts();
-      if (gap.value() == ClientAvailability.UNAVAILABLE
-          && due.answered() > 0
-          && due.answered() == due.due()) {
+      if (due.answered() > 0 && due.answered() == due.due()) {
         slow += time.holds().elapsedMicros(from, to);
       }
     }
