@@ -137,6 +137,7 @@ final class ClusterConductor implements AutoCloseable {
       threads.scheduleEvery(CARE_MS, components.compaction::tick);
       threads.scheduleEvery(CARE_MS, components.scripted::tick);
       threads.scheduleEvery(CARE_MS, components.memory::tick);
+      threads.scheduleEvery(CARE_MS, components.wrong::store);
       threads.scheduleEvery(DIGESTS_MS, components.sampler::sampleQuota);
       threads.scheduleEvery(DIGESTS_MS, components.sampler::sampleSuspicions);
       threads.scheduleEvery(COMPARISON_MS, components.comparison::tick);
@@ -228,6 +229,7 @@ final class ClusterConductor implements AutoCloseable {
     threads.conductor.execute(() -> {
       // A temporary directory is deleted in a moment, so its files need no stored checksums.
       boolean kept = components.data.isKept();
+      components.wrong.store();
       components.context.nodeHandles().stream()
           .filter(handle -> !handle.isRemoved())
           .forEach(handle -> components.processes.terminate(handle, NodeStatus.STOPPED, kept));

@@ -106,6 +106,26 @@ class WrongReplicaClusterTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"ATOMIX", "PAXOS"})
+  void verdictOutlastsRunUntilReplayedLogAgrees(EngineKind engine) {
+    ClusterConfig config = RunningCluster.config(engine, data);
+    NodeId wrong;
+    try (RunningCluster running = new RunningCluster(config)) {
+      wrong = outvoteFollower(running);
+    }
+    Path note = data.resolve("lifeboat-cluster.properties");
+    assertThat(note).content().contains("wrong-replicas=" + wrong);
+
+    try (RunningCluster running = new RunningCluster(config)) {
+      running.facts.await(Fact.ReplicasAgree.class, f -> f.nodes().size() == 3);
+      assertThat(ReadAnswer.of(running.run(new OperatorCommand.LocalRead(wrong, KEY))))
+          .isNotNull()
+          .matches(it -> !it.isWrong() && "123".equals(it.value()));
+    }
+    assertThat(note).content().doesNotContain("wrong-replicas");
+  }
+
   private static NodeId outvoteFollower(RunningCluster running) {
     running.awaitWrite(KEY, "123");
     NodeId wrong = FactWatch.otherThan(running.leader(), 3);

@@ -159,7 +159,7 @@ public final class ReplicaComparison {
   /** Whether a symptom came or went, or a repaired or returning replica can settle a difference. */
   private boolean isVerdictOutdated(List<Replica> replicas) {
     return !suspicious(replicas).equals(wereSuspicious)
-        || ((reported != null || !wereSuspicious.isEmpty())
+        || ((reported != null || !wereSuspicious.isEmpty() || !arbiter.outvoted().isEmpty())
             && replicas.stream()
                 .anyMatch(
                     each -> !compared.contains(each) && each.probe().lastIndex() >= lastIndex));

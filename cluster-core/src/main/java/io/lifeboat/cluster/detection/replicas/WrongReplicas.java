@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The replicas that are known to be wrong, on every engine: a comparison has outvoted them, or they
  * have found a changed value in their memory. A party to a dispute is not known to be wrong. A
- * verdict outlasts the node's process, because its files may hold the wrong state. Thread-safe.
+ * verdict outlasts the node's process and the run, because its files may hold the wrong state.
+ * Thread-safe.
  */
 public final class WrongReplicas {
   private static final Logger LOG = LoggerFactory.getLogger(WrongReplicas.class);
@@ -29,18 +30,30 @@ public final class WrongReplicas {
   private final Predicate<SwitchName> isOn;
 
   /** An external engine hashes its replicas itself, so the arbiter does not judge them. */
-  private volatile NodeSet withWrongHash;
+  private volatile NodeSet withWrongHash = NodeSet.NONE;
 
+  private NodeSet stored;
+
+  /** Starts with the verdicts of the last run, which hold until the next comparison. */
   public WrongReplicas(ClusterContext context, ReplicaArbiter arbiter, Predicate<SwitchName> isOn)
       throws IOException {
     this.context = context;
     this.arbiter = arbiter;
     this.isOn = isOn;
-    this.withWrongHash = NodeSet.copyOf(context.data.wrongReplicas());
+    this.stored = NodeSet.copyOf(context.data.wrongReplicas());
+    if (context.config.engine().isExternal()) {
+      withWrongHash = stored;
+    } else {
+      stored.forEach(arbiter::decideAgainst);
+    }
+  }
+
+  private NodeSet outvoted() {
+    return arbiter.outvoted().or(withWrongHash);
   }
 
   public NodeSet all() {
-    NodeSet wrong = arbiter.outvoted().or(withWrongHash);
+    NodeSet wrong = outvoted();
     for (NodeHandle handle : context.nodeHandles()) {
       NodeProcess process = handle.process();
       if (process != null && process.probe().isCorrupted()) {
@@ -92,18 +105,20 @@ public final class WrongReplicas {
   }
 
   private synchronized void update(UnaryOperator<NodeSet> change) {
-    NodeSet next = change.apply(withWrongHash);
-    if (!next.equals(withWrongHash)) {
-      withWrongHash = next;
-      context.run(this::store);
-    }
+    withWrongHash = change.apply(withWrongHash);
   }
 
-  private void store() {
+  /** Keeps the verdicts for the next run. Call this regularly on the conductor's thread. */
+  public void store() {
+    NodeSet now = outvoted();
+    if (now.equals(stored) || !context.data.isKept()) {
+      return;
+    }
     try {
-      context.data.storeWrongReplicas(withWrongHash);
+      context.data.storeWrongReplicas(now);
+      stored = now;
     } catch (IOException e) {
-      LOG.warn("The verdicts on the replicas could not be stored: {}", e.toString());
+      LOG.debug("The verdicts on the replicas are stored later", e);
     }
   }
 }
