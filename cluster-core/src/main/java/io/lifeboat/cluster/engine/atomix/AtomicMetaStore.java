@@ -27,6 +27,7 @@ final class AtomicMetaStore extends MetaStore {
 
   private final Serializer serializer;
   private final AcknowledgedState acknowledged;
+  private final boolean flushesMark;
   private final RandomAccessFile termFile;
   private final RandomAccessFile configurationFile;
   private long term;
@@ -37,6 +38,7 @@ final class AtomicMetaStore extends MetaStore {
     super(storage, shared);
     this.serializer = shared;
     this.acknowledged = acknowledged;
+    this.flushesMark = storage.isFlushOnCommit();
     this.term = loadTerm();
     this.vote = loadVote();
     this.termFile = open(storage, ".meta");
@@ -70,6 +72,10 @@ final class AtomicMetaStore extends MetaStore {
     term = nextTerm;
     vote = nextVote;
     acknowledged.beginTermChange();
+    if (flushesMark) {
+      // After a power failure, a term further ahead of the mark would count as damage on all nodes.
+      acknowledged.flush();
+    }
     write(termFile, bytes);
     updateMark();
   }

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.datadir.FileLease;
 import java.io.IOException;
 import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * and accepts a shorter log as complete. A Paxos node stores only the number of its last record.
  *
  * <p>The state is written before a response is sent, into memory that the operating system keeps
- * when the process ends. It is not flushed to disk, so the Raft thread does not wait. Like a log
- * that is not flushed, it may not survive a power failure.
+ * when the process ends. It is not flushed with each entry, so the Raft thread does not wait. After
+ * a power failure it may name an earlier index.
  *
  * <p>Two slots are written alternately, each with a checksum. If the process ends while it writes,
  * the other slot is valid and correct, because the response was not sent yet.
@@ -45,6 +46,7 @@ public final class AcknowledgedState implements AutoCloseable {
   private static final long NO_TERM = -1;
 
   private final Arena arena = Arena.ofShared();
+  private final MemorySegment mapping;
   private final ByteBuffer bytes;
   private final ByteBuffer place = ByteBuffer.allocate(PLACE);
   private final CRC32C crc = new CRC32C();
@@ -102,8 +104,8 @@ public final class AcknowledgedState implements AutoCloseable {
     while (slots.hasRemaining()) {
       channel.write(slots);
     }
-    this.bytes =
-        channel.map(FileChannel.MapMode.READ_WRITE, 0, (long) PLACES * PLACE, arena).asByteBuffer();
+    this.mapping = channel.map(FileChannel.MapMode.READ_WRITE, 0, (long) PLACES * PLACE, arena);
+    this.bytes = mapping.asByteBuffer();
     Slot newest = readNewestSlot(slots);
     this.sequence = newest.sequence;
     this.acknowledged = newest.acknowledged;
@@ -251,6 +253,13 @@ public final class AcknowledgedState implements AutoCloseable {
   public synchronized void beginTermChange() {
     changingTerm = true;
     writeSlot();
+  }
+
+  /** Returns when the state would survive a power failure. */
+  public synchronized void flush() {
+    if (!closed) {
+      mapping.force();
+    }
   }
 
   /** The engine's file has this term and this vote. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.process.Driven;
+import io.lifeboat.cluster.storage.journal.AcknowledgedState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,14 +60,30 @@ class FlushTest {
     }
   }
 
+  @Test
+  void flushWritesMarkToDisk() throws IOException {
+    try (AcknowledgedState mark = AcknowledgedState.open(LoneFollower.NODE, folder)) {
+      mark.beginTermChange();
+      assertThat(dirtyKib(".mark")).isPositive();
+
+      mark.flush();
+
+      assertThat(dirtyKib(".mark")).isZero();
+    }
+  }
+
   private long dirtyKib() throws IOException {
+    return dirtyKib(".log");
+  }
+
+  private long dirtyKib(String ending) throws IOException {
     String root = folder.toRealPath().toString();
     int segments = 0;
     long dirty = 0;
     boolean isSegment = false;
     for (String line : Files.readAllLines(Path.of("/proc/self/smaps"))) {
       if (line.matches("[0-9a-f]+-.*")) {
-        isSegment = line.contains(root) && line.endsWith(".log");
+        isSegment = line.contains(root) && line.endsWith(ending);
         segments += isSegment ? 1 : 0;
       } else if (isSegment && line.matches("(Shared|Private)_Dirty:.*")) {
         dirty += Long.parseLong(line.replaceAll("\\D", ""));
