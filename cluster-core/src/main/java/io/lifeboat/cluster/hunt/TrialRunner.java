@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.hunt;
 
+import io.lifeboat.cluster.text.Redaction;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.AuditedCluster;
@@ -58,7 +59,7 @@ record TrialRunner(
     FactLog heard = new FactLog();
     StackTraceCollector.Capture watch = traces.startCapture();
     try (watch;
-        HistoryWriter history = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES)) {
+        HistoryWriter history = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES, Redaction.of((Path) null))) {
       ClusterConfig config = scenario.config(plan.seed());
       AuditedCluster cluster = clusters.apply(config);
       try {
