@@ -1,6 +1,5 @@
 package io.lifeboat.cluster.hunt;
 
-import io.lifeboat.cluster.text.Redaction;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.AuditedCluster;
@@ -20,6 +19,7 @@ import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioRunner;
 import io.lifeboat.cluster.scenario.StepReport;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.text.Redaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +59,9 @@ record TrialRunner(
     FactLog heard = new FactLog();
     StackTraceCollector.Capture watch = traces.startCapture();
     try (watch;
-        HistoryWriter history = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES, Redaction.of((Path) null))) {
+        HistoryWriter history =
+            HistoryWriter.open(
+                recording, HistoryWriter.DEFAULT_MAX_BYTES, Redaction.of((Path) null))) {
       ClusterConfig config = scenario.config(plan.seed());
       AuditedCluster cluster = clusters.apply(config);
       try {

@@ -83,7 +83,7 @@ class CustomerExperienceTest {
     ConsoleState state = shop(Facts.healthy(3), LATE, STALE, HALF, REFUSED).state();
 
     assertThat(words(CustomerExperience.now(state)))
-        .containsExactly("slow, 0.9 s", "old data, up to 2.4 s", "50 % fail", "not available");
+        .containsExactly("slow, 0.9 s", "up to 2.4 s old", "50 % fail", "not available");
   }
 
   @Test

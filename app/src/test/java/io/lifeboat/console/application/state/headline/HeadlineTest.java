@@ -157,7 +157,8 @@ class HeadlineTest {
             .ready(2, 2);
 
     assertThat(said(facts))
-        .startsWith("The quorum was recovered from n2. 3 acknowledged writes were lost.");
+        .startsWith(
+            "The quorum was recovered from n2. 3 acknowledged writes of this run were lost.");
   }
 
   @Test
