@@ -111,6 +111,7 @@ public final class KeyValueStateMachine {
               state = restored;
               probe.undo.restart(index);
               probe.attach(restored);
+              probe.onBackupRestored();
               probe.onWrite(index);
             });
     probe.setStagedRestore(staged.id());

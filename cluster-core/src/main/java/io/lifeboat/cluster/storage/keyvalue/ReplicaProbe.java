@@ -71,6 +71,11 @@ public final class ReplicaProbe implements ReplicaView {
     corruptor.attach(next);
   }
 
+  /** Called when a backup has replaced the entries, including those that were changed. */
+  void onBackupRestored() {
+    wasChanged = false;
+  }
+
   /** Reports an entry that was changed in memory, found by the replica or by a check of a copy. */
   @Override
   public void reportCorruption(ChangedEntry change) {
@@ -103,7 +108,8 @@ public final class ReplicaProbe implements ReplicaView {
   }
 
   /**
-   * Whether a changed entry was found since the start. The replica then no longer answers reads.
+   * Whether a changed entry was found since the start or the last restore. The replica then no
+   * longer answers reads.
    */
   @Override
   public boolean isCorrupted() {
