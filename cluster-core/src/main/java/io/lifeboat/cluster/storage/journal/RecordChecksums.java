@@ -93,13 +93,13 @@ public final class RecordChecksums implements AutoCloseable {
     long from = index < baseIndex ? channel.size() : positionOf(index + 1);
     ByteBuffer kept = read(channel, from, Math.toIntExact(Math.max(0, channel.size() - from)));
     ByteBuffer content = ByteBuffer.allocate(Integer.BYTES + kept.remaining());
-    content.putInt(Math.toIntExact(index / UNIT)).put(kept);
+    content.putInt((int) (index / UNIT)).put(kept);
     channel.close();
     try {
       DurableFile.replace(file, content.array());
+      baseIndex = index;
     } finally {
       channel = openForWriting(file);
-      baseIndex = readBaseIndex(channel);
     }
   }
 
