@@ -18,14 +18,20 @@ final class DamagePreview {
 
   static Text describeDamage(DamageFiles command, ConsoleState state) {
     NodeId node = command.node();
-    Text record =
-        command.index() == 0
-            ? Text.of(CommandMsg.PREVIEW_RANDOM_RECORD)
-            : Text.of(CommandMsg.PREVIEW_RECORD, command.index());
+    Text record = describeRecord(command.index());
     Text what = Text.of(CommandKey.PREVIEW.of(command.damage()), node, command.bits(), record);
     boolean runs =
         state.node(node).filter(observed -> observed.status() == NodeStatus.RUNNING).isPresent();
     return runs ? joinSentences(what, Text.of(CommandMsg.PREVIEW_ENGINE_BLIND)) : what;
+  }
+
+  private static Text describeRecord(long index) {
+    if (index == DamageFiles.NEWEST) {
+      return Text.of(CommandMsg.PREVIEW_NEWEST_RECORD);
+    }
+    return index == 0
+        ? Text.of(CommandMsg.PREVIEW_RANDOM_RECORD)
+        : Text.of(CommandMsg.PREVIEW_RECORD, index);
   }
 
   static Text describeIntactCopies(List<NodeId> damaged, ConsoleState state) {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** A command's parameter as a user enters it. Bandwidth is entered in kilobytes a second. */
 public record NumberInput(Parameter parameter) {
-  private static final Pattern WHOLE = Pattern.compile("\\d{1,15}");
+  private static final Pattern WHOLE = Pattern.compile("-?\\d{1,15}");
   private static final Pattern DECIMAL = Pattern.compile("\\d{1,9}(\\.\\d{1,3})?");
   private static final int BYTES_IN_KILOBYTE = 1_000;
 
