@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * When the data of a replica was last known to be current. That is the last moment at which the
@@ -22,8 +23,15 @@ final class ReplicaAges {
   private final Map<NodeId, Long> lastApplied = new HashMap<>();
 
   /** Call this while the clients reach a leader that has a quorum. */
-  synchronized void sample(List<Replica> running, long nowMicros) {
-    running.forEach(each -> lastApplied.put(each.node(), each.probe().lastIndex()));
+  void sample(List<Replica> running, long nowMicros) {
+    // A replica may need its own lock to answer.
+    sample(
+        running.stream().collect(Collectors.toMap(Replica::node, each -> each.probe().lastIndex())),
+        nowMicros);
+  }
+
+  private synchronized void sample(Map<NodeId, Long> applied, long nowMicros) {
+    lastApplied.putAll(applied);
     // A node that has just stopped may have been ahead of all that run.
     long highest = lastApplied.values().stream().max(Long::compare).orElse(0L);
     if (currentAtMicros.higherKey(highest) == null) {

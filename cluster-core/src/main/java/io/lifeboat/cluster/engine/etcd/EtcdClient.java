@@ -135,31 +135,47 @@ final class EtcdClient implements EngineClient {
     open.clear();
   }
 
-  /** Waits for a leader and a free place. Null when the time is over. */
-  private synchronized @Nullable Attempt begin(long deadline) throws InterruptedException {
-    while (!closed && remainingMs(deadline) > 0) {
-      NodeId leading = leader;
-      if (leading == null || sentInTerm >= IN_FLIGHT) {
-        wait(Math.max(1, remainingMs(deadline)));
-        continue;
-      }
-      Optional<NodeId> node = memberToAsk(leading);
-      if (node.isPresent()) {
-        Attempt attempt = new Attempt(node.get(), leading, term);
-        open.add(attempt);
-        sentInTerm++;
+  /** Waits for a leader, a free place and a member that may answer. Null when the time is over. */
+  private @Nullable Attempt begin(long deadline) throws InterruptedException {
+    while (!isClosed() && remainingMs(deadline) > 0) {
+      // This asks the members, which report to this client while they hold their own locks.
+      NodeSet barred = wrong.get();
+      Attempt attempt = tryBegin(barred, substitute(barred), deadline);
+      if (attempt != null) {
         return attempt;
       }
-      wait(RETRY_MS);
     }
     return null;
   }
 
-  private Optional<NodeId> memberToAsk(NodeId leading) {
-    NodeSet barred = wrong.get();
-    return barred.contains(leading)
-        ? followers.get().stream().filter(node -> !barred.contains(node)).findFirst()
-        : Optional.of(leading);
+  /** Returns null after it has waited for a change. */
+  private synchronized @Nullable Attempt tryBegin(
+      NodeSet barred, @Nullable NodeId substitute, long deadline) throws InterruptedException {
+    NodeId leading = leader;
+    NodeId node = leading != null && barred.contains(leading) ? substitute : leading;
+    if (closed) {
+      return null;
+    }
+    if (leading == null || node == null || sentInTerm >= IN_FLIGHT) {
+      // Nothing announces the end of a verdict.
+      wait(barred.isEmpty() ? Math.max(1, remainingMs(deadline)) : RETRY_MS);
+      return null;
+    }
+    Attempt attempt = new Attempt(node, leading, term);
+    open.add(attempt);
+    sentInTerm++;
+    return attempt;
+  }
+
+  /** The member that would answer in place of a wrong leader. Never call this with the lock. */
+  private @Nullable NodeId substitute(NodeSet barred) {
+    return barred.isEmpty()
+        ? null
+        : followers.get().stream().filter(node -> !barred.contains(node)).findFirst().orElse(null);
+  }
+
+  private synchronized boolean isClosed() {
+    return closed;
   }
 
   private synchronized void end(Attempt attempt) {
@@ -169,11 +185,16 @@ final class EtcdClient implements EngineClient {
     }
   }
 
-  private synchronized OperationResult notSent() {
+  private OperationResult notSent() {
+    NodeSet barred = wrong.get();
+    return notSent(substitute(barred) == null ? barred : NodeSet.NONE);
+  }
+
+  private synchronized OperationResult notSent(NodeSet irreplaceable) {
     if (closed) {
       return new OperationResult.Fail(OperationResult.Reason.CLOSED);
     }
-    if (leader != null && memberToAsk(leader).isEmpty()) {
+    if (leader != null && irreplaceable.contains(leader)) {
       return new OperationResult.Fail(OperationResult.Reason.NO_SOUND_REPLICA);
     }
     return new OperationResult.Fail(
