@@ -167,7 +167,10 @@ public final class DegradationController implements AutoCloseable {
     if (closed) {
       return;
     }
-    settings.refresh();
+    // A replica that replays its log passes through settings that were replaced long ago.
+    if (loader.knowledge() != SettingsLoader.Knowledge.NONE) {
+      settings.refresh();
+    }
     loader.tick();
     var _ = storeLocalValues();
     health = gauge.measure(reporter.level(), reporter.levelAgeMillis());
