@@ -22,7 +22,8 @@ final class ClusterStateReducer {
     return switch (fact) {
       case Fact.NodeLevels f when state.nodes().containsKey(f.node()) ->
           withTerm(state, f.node(), f.term()).with(members.withCommit(f.node(), f.commitIndex()));
-      case Fact.ClusterStarting f -> ClusterState.of(f.consensus(), f.nodes());
+      case Fact.ClusterStarting f ->
+          ClusterState.of(f.consensus(), f.nodes()).with(KnownDamage.none(f.runsOn().isExternal()));
 
       case Fact.NodeStarting f -> onStarting(state, f.node());
       case Fact.NodeStarted f -> onStarted(state, f);
@@ -139,7 +140,7 @@ final class ClusterStateReducer {
   private static ClusterState onHistoryRestarted(ClusterState state) {
     ClusterState next = state.withElected(null);
     for (NodeId node : state.nodes().keySet()) {
-      next = withTerm(next, node, 0);
+      next = withTerm(next, node, 0).with(next.damage().withoutStateOf(node));
     }
     return withFounders(next, List.copyOf(state.members().voters()));
   }

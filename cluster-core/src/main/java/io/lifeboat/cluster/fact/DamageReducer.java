@@ -22,9 +22,12 @@ final class DamageReducer {
 
   private DamageReducer() {}
 
-  /** A node that starts rebuilds its state from the log. */
+  /** A node that starts rebuilds its state from the log, unless its files hold a wrong one. */
   static KnownDamage onStarting(KnownDamage known, NodeId node) {
-    return known.withoutStateOf(node).withoutInjected(node, InjectedDamage::isInMemory);
+    boolean staysWrong =
+        known.isStateOnDisk() && known.stateOf(node).integrity() == Integrity.DAMAGED;
+    return (staysWrong ? known : known.withoutStateOf(node))
+        .withoutInjected(node, InjectedDamage::isInMemory);
   }
 
   static KnownDamage onRemoved(KnownDamage known, NodeId node) {

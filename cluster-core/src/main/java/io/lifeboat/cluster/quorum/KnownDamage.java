@@ -19,15 +19,21 @@ import org.jspecify.annotations.Nullable;
  * @param injected unrepaired damage from visible faults, detected or not
  * @param faults the visible faults that will leave damage, by their ids
  * @param distrusted copies that the conductor suspects from its own knowledge
+ * @param isStateOnDisk whether a node starts with the state that it had, instead of replaying a log
  */
 public record KnownDamage(
     NodeMap<FileVerdict> files,
     NodeMap<StateVerdict> states,
     List<InjectedDamage> injected,
     Map<String, OpenFault> faults,
-    NodeSet distrusted) {
-  public static final KnownDamage NONE =
-      new KnownDamage(NodeMap.empty(), NodeMap.empty(), List.of(), Map.of(), NodeSet.NONE);
+    NodeSet distrusted,
+    boolean isStateOnDisk) {
+  public static final KnownDamage NONE = none(false);
+
+  public static KnownDamage none(boolean isStateOnDisk) {
+    return new KnownDamage(
+        NodeMap.empty(), NodeMap.empty(), List.of(), Map.of(), NodeSet.NONE, isStateOnDisk);
+  }
 
   /** A fault that has not ended yet. */
   public record OpenFault(List<NodeId> targets, boolean hasActed) {}
@@ -68,16 +74,27 @@ public record KnownDamage(
 
   public KnownDamage withFiles(NodeId node, UnaryOperator<FileVerdict> change) {
     return new KnownDamage(
-        files.with(node, change.apply(filesOf(node))), states, injected, faults, distrusted);
+        files.with(node, change.apply(filesOf(node))),
+        states,
+        injected,
+        faults,
+        distrusted,
+        isStateOnDisk);
   }
 
   public KnownDamage withState(NodeId node, UnaryOperator<StateVerdict> change) {
     return new KnownDamage(
-        files, states.with(node, change.apply(stateOf(node))), injected, faults, distrusted);
+        files,
+        states.with(node, change.apply(stateOf(node))),
+        injected,
+        faults,
+        distrusted,
+        isStateOnDisk);
   }
 
   public KnownDamage withoutStateOf(NodeId node) {
-    return new KnownDamage(files, states.without(node), injected, faults, distrusted);
+    return new KnownDamage(
+        files, states.without(node), injected, faults, distrusted, isStateOnDisk);
   }
 
   public KnownDamage withInjected(InjectedDamage more) {
@@ -86,23 +103,24 @@ public record KnownDamage(
         states,
         Stream.concat(injected.stream(), Stream.of(more)).toList(),
         faults,
-        distrusted);
+        distrusted,
+        isStateOnDisk);
   }
 
   public KnownDamage withoutInjected(NodeId node, Predicate<InjectedDamage> isGone) {
     List<InjectedDamage> left =
         injected.stream().filter(each -> !each.node().equals(node) || !isGone.test(each)).toList();
-    return new KnownDamage(files, states, left, faults, distrusted);
+    return new KnownDamage(files, states, left, faults, distrusted, isStateOnDisk);
   }
 
   /** Sets an open fault; null ends it. */
   public KnownDamage withFault(String id, @Nullable OpenFault fault) {
     Map<String, OpenFault> next = new HashMap<>(faults);
     next.compute(id, (_, _) -> fault);
-    return new KnownDamage(files, states, injected, next, distrusted);
+    return new KnownDamage(files, states, injected, next, distrusted, isStateOnDisk);
   }
 
   public KnownDamage withDistrusted(NodeSet more) {
-    return new KnownDamage(files, states, injected, faults, distrusted.or(more));
+    return new KnownDamage(files, states, injected, faults, distrusted.or(more), isStateOnDisk);
   }
 }

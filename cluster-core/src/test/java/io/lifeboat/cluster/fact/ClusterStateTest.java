@@ -3,10 +3,15 @@ package io.lifeboat.cluster.fact;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.quorum.Integrity;
+import io.lifeboat.cluster.quorum.KnownDamage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterStateTest {
   private static final NodeId N1 = NodeId.of(1);
@@ -26,6 +31,21 @@ class ClusterStateTest {
   @Test
   void leaderIsGoneOnceItReportsLaterTerm() {
     assertThat(ledByN1().next(new Fact.TermAdvanced(N1, 2), 0).leader()).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, DAMAGED", "false, NOT_KNOWN"})
+  void verdictOutlastsRestartOnlyIfStateIsOnDisk(boolean isOnDisk, Integrity afterwards) {
+    List<DigestGroup> groups =
+        List.of(new DigestGroup("a", List.of(N1, N3)), new DigestGroup("b", List.of(N2)));
+
+    ClusterState restarted =
+        ledByN1()
+            .with(KnownDamage.none(isOnDisk))
+            .next(new Fact.ReplicasDiffer(9, groups, List.of(N2)), 0)
+            .next(new Fact.NodeStarting(N2), 0);
+
+    assertThat(restarted.damage().stateOf(N2).integrity()).isEqualTo(afterwards);
   }
 
   private static ClusterState ledByN1() {
