@@ -172,8 +172,7 @@ class InterruptedTalkTest extends GuiTest {
   private void goTo(int number, String how, Runnable key) throws Exception {
     long start = System.nanoTime();
     int clusters = stores.size();
-    boolean isUnchecked =
-        WriteCount.of(stores.getLast().latest()).filter(count -> count.lost() == null).isPresent();
+    boolean isUnchecked = isUnchecked();
     key.run();
     awaitPart(number, how);
     hasLeftUnchecked |= isUnchecked && stores.size() > clusters;
@@ -185,6 +184,13 @@ class InterruptedTalkTest extends GuiTest {
         how,
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
     assertPart(number, how);
+  }
+
+  /** Whether the losses of the present cluster are not known. */
+  private boolean isUnchecked() {
+    return WriteCount.of(stores.getLast().latest())
+        .filter(count -> count.lost() == null)
+        .isPresent();
   }
 
   private void awaitPart(int number, String how) {
@@ -213,7 +219,7 @@ class InterruptedTalkTest extends GuiTest {
 
   private void assertCardIsTrue() throws Exception {
     String losses =
-        hasLeftUnchecked
+        hasLeftUnchecked || isUnchecked()
             ? "It is not known whether an acknowledged write was lost."
             : "No acknowledged write was lost.";
     await(losses, () -> textOf("closing-writes").equals(losses));

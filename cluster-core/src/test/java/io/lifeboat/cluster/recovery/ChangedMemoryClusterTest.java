@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -20,6 +21,7 @@ import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -118,8 +120,16 @@ class ChangedMemoryClusterTest {
         .isInstanceOfSatisfying(
             Outcome.Fail.class, fail -> assertThat(fail.reason()).isEqualTo(FailReason.UNSAFE));
     assertTold(leader);
-    assertThat(ask(new OperatorCommand.ClientRead("key"))).isInstanceOf(Outcome.Info.class);
-    assertThat(ask(new OperatorCommand.ClientRead("other")).detail()).startsWith("sound (");
+    for (String key : List.of("key", "other")) {
+      assertThat(ask(new OperatorCommand.ClientRead(key)).explanation())
+          .isEqualTo(Explanation.NO_SOUND_REPLICA.of());
+    }
+
+    ask(new OperatorCommand.RestartNode(leader, 0));
+
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> ask(new OperatorCommand.ClientRead("other")).detail().startsWith("sound ("));
   }
 
   private void assertTold(NodeId node) {
