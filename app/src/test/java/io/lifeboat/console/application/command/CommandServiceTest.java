@@ -317,7 +317,9 @@ class CommandServiceTest {
                     null))
             .add(new Fact.ToleranceChanged(ToleranceLevel.MEDIUM));
     String same = "This setting is already active.";
-    String cannot = "The change cannot be replicated without a quorum. Use the local switch.";
+    String cannot =
+        "The change cannot be replicated without a quorum. Set it locally, with local=true in a"
+            + " terminal.";
     return Stream.of(
         Arguments.of(healthy, force(SwitchPosition.FORCED_ON, "", null, false), null, "allowed"),
         Arguments.of(

@@ -65,7 +65,7 @@ final class SwitchLine {
       @Nullable SwitchForecast forecast) {
     boolean isForcedOn = now.position() == SwitchPosition.FORCED_ON;
     Optional<DegradeSwitch> leading = SwitchFlip.takenAlongBy(now);
-    if (leading.isPresent()) {
+    if (leading.isPresent() && isForcedOn(leading.get(), state)) {
       return List.of(
           Text.of(
               isForcedOn ? DegradationPanelMsg.LINE_ON_WITH : DegradationPanelMsg.LINE_OFF_FOR,
@@ -97,6 +97,14 @@ final class SwitchLine {
       describeEffect(degradeSwitch, state, forecast).ifPresent(parts::add);
     }
     return List.copyOf(parts);
+  }
+
+  private static boolean isForcedOn(DegradeSwitch degradeSwitch, ConsoleState state) {
+    return state
+        .degradation()
+        .switchOf(degradeSwitch)
+        .filter(it -> it.position() == SwitchPosition.FORCED_ON)
+        .isPresent();
   }
 
   /** A refusal always frees its share. Stale reads do so only if the replicas answer them. */
