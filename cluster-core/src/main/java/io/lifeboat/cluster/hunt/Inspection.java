@@ -211,6 +211,10 @@ final class Inspection {
 
   /** Kills the leader, so that the others must both vote and append. */
   private Answer askFailure() throws InterruptedException {
+    // A late comparison can start an automatic repair after the cluster has recovered.
+    if (retry(health::isRepairing, isRepairing -> !isRepairing)) {
+      return Answer.undecided("A repair has not ended.");
+    }
     Set<NodeId> members = health.members();
     NodeId leader = health.leader();
     if (members.size() < SMALLEST_TOLERANT_SIZE) {

@@ -72,6 +72,7 @@ public final class ObservedHealth {
   private final Set<NodeId> disputing = new HashSet<>();
   private final Set<NodeId> quarantined = new HashSet<>();
   private final Set<NodeId> failedRepairs = new HashSet<>();
+  private final Set<NodeId> underRepair = new HashSet<>();
   private final Set<NodeId> fullDisks = new HashSet<>();
   private final Set<NodeId> slowDisks = new HashSet<>();
   private final Set<String> storeAlarms = new HashSet<>();
@@ -92,6 +93,7 @@ public final class ObservedHealth {
       case Fact.LeaderElected _ -> electionMicros.add(nowMicros);
       case Fact.DiskSpace f -> set(fullDisks, f.node(), f.freeBytes() < f.neededBytes());
       case Fact.DiskLatency f -> set(slowDisks, f.node(), f.slow());
+      case Fact.RepairChanged f -> set(underRepair, f.node(), f.phase() == RepairPhase.STARTED);
       case Fact.Certificates f -> certificates = f;
       case Fact.MetricsScraped f -> metrics = f;
       case Fact.QuotaUsed f -> quota = f;
@@ -153,6 +155,11 @@ public final class ObservedHealth {
   /** The faults and overrides that would explain almost any alarm or refusal. */
   List<String> inForce() {
     return List.copyOf(inForce);
+  }
+
+  /** Whether a member may be missing or without a vote for now. */
+  boolean isRepairing() {
+    return !underRepair.isEmpty();
   }
 
   /** Whether the alarm may stay while the cluster serves and nothing is {@link #inForce}. */

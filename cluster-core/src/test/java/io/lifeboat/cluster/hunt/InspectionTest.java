@@ -23,6 +23,7 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.scenario.AlarmWatch;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -145,6 +146,17 @@ class InspectionTest {
     assertThat(ask().symptoms())
         .extracting(Symptom::kind)
         .containsExactly(Symptom.Kind.FAILURE_NOT_TOLERATED);
+  }
+
+  @Test
+  void leaderIsNotKilledDuringRepair() throws Exception {
+    add(new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.EMPTY, null));
+    assertUndecided("A repair has not ended");
+    assertThat(killed).isEmpty();
+
+    add(new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.EMPTY, null));
+    assertThat(ask()).isEqualTo(Inspection.Answer.GOOD);
+    assertThat(killed).containsExactly(N1);
   }
 
   @Test
