@@ -1,5 +1,8 @@
 package io.lifeboat.cluster.history;
 
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
+import io.lifeboat.cluster.history.migration.Version1;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -63,6 +66,20 @@ public final class FactJson {
       throw malformed(e);
     }
     throw new MalformedFactException(1, FileError.NULL_FACT.of(), null);
+  }
+
+  /** The same for a line of a recording in version 1. */
+  static FactRecord fromVersion1(byte[] bytes, int from, int length) {
+    try {
+      JsonNode record = MAPPER.readTree(bytes, from, length);
+      if (record.path("fact") instanceof ObjectNode fact) {
+        Version1.upgrade(fact);
+        return ReaderHolder.FACTS.readValue(record);
+      }
+    } catch (JacksonException e) {
+      throw malformed(e);
+    }
+    return fromBytes(bytes, from, length);
   }
 
   private static MalformedFactException malformed(JacksonException e) {

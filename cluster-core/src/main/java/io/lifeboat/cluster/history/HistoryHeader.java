@@ -12,5 +12,5 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record HistoryHeader(int lifeboatHistory, @Nullable Instant startedAt) {
-  public static final int VERSION = 1;
+  public static final int VERSION = 2;
 }

@@ -43,7 +43,7 @@ public final class HistoryTape implements Closeable {
     }
     String line = end < 0 ? "" : new String(first, start, end - start, StandardCharsets.UTF_8);
     if (!HistoryText.isHeader(line)) {
-      Phrase reason = FileError.HISTORY_HEADER.of("{\"lifeboatHistory\":1,…}");
+      Phrase reason = FileError.HISTORY_HEADER.of("{\"lifeboatHistory\":2,…}");
       throw damaged(1, 1, first.length == start ? FileError.EMPTY_HISTORY.of(reason) : reason);
     }
     try {
@@ -51,7 +51,7 @@ public final class HistoryTape implements Closeable {
     } catch (MalformedFactException e) {
       throw damaged(1, e);
     }
-    if (header.lifeboatHistory() != HistoryHeader.VERSION) {
+    if (header.lifeboatHistory() < 1 || header.lifeboatHistory() > HistoryHeader.VERSION) {
       throw damaged(
           1, 1, FileError.OTHER_VERSION.of(header.lifeboatHistory(), HistoryHeader.VERSION));
     }
@@ -192,7 +192,10 @@ public final class HistoryTape implements Closeable {
         String text = new String(bytes, from, to - from, StandardCharsets.UTF_8);
         return new HistoryLine.OfNote(FactJson.read(text, HistoryNote.class));
       }
-      return new HistoryLine.OfFact(FactJson.fromBytes(bytes, from, to - from));
+      return new HistoryLine.OfFact(
+          header.lifeboatHistory() == HistoryHeader.VERSION
+              ? FactJson.fromBytes(bytes, from, to - from)
+              : FactJson.fromVersion1(bytes, from, to - from));
     } catch (MalformedFactException e) {
       throw Utf8.isWellFormed(bytes, from, to - from)
           ? damaged(line, e)

@@ -163,7 +163,7 @@ public enum FileError implements Template {
   OUT_OF_ORDER("event {0} follows event {1}"),
   LINE_TOO_LONG("the line is longer than any event can be"),
   LINE_NOT_UTF_8("the line is not text in UTF-8"),
-  OTHER_VERSION("version {0} of the format is not known here, only version {1}"),
+  OTHER_VERSION("version {0} of the format is not known here, only up to version {1}"),
   NULL_FACT("null is not an event"),
   FILE_CHANGED("the file has changed since it was opened"),
   GZIP_DAMAGED("the compressed data (gzip) is damaged"),

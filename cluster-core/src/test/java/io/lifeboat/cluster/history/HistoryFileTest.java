@@ -113,7 +113,7 @@ class HistoryFileTest {
 
     assertThat(Files.readAllLines(file))
         .containsExactly(
-            "{\"lifeboatHistory\":1,\"startedAt\":\"2026-04-01T12:00:00Z\"}",
+            "{\"lifeboatHistory\":2,\"startedAt\":\"2026-04-01T12:00:00Z\"}",
             "{\"note\":\"closed\",\"count\":0}");
   }
 
@@ -204,7 +204,7 @@ class HistoryFileTest {
 
   @Test
   void reportsUnfinishedHistoryAsOpen() throws IOException {
-    Files.writeString(file, "{\"lifeboatHistory\":1}\n" + FactJson.toLine(killed(1)) + "\n");
+    Files.writeString(file, "{\"lifeboatHistory\":2}\n" + FactJson.toLine(killed(1)) + "\n");
 
     assertThat(HistoryReader.read(file).end()).isEqualTo(History.End.OPEN);
   }
@@ -231,7 +231,7 @@ class HistoryFileTest {
   @Test
   void rejectsOutOfOrderFact() throws IOException {
     String line = FactJson.toLine(killed(7)) + "\n";
-    Files.writeString(file, "{\"lifeboatHistory\":1}\n" + line + line);
+    Files.writeString(file, "{\"lifeboatHistory\":2}\n" + line + line);
 
     assertThatThrownBy(() -> HistoryReader.read(file))
         .hasMessage("run.jsonl:3:1: event 7 follows event 7");
@@ -248,9 +248,9 @@ class HistoryFileTest {
 
   @Test
   void rejectsUnknownVersionAndEmptyOrUnrelatedFiles() throws IOException {
-    Files.writeString(file, "{\"lifeboatHistory\":2}\n");
+    Files.writeString(file, "{\"lifeboatHistory\":3}\n");
     assertThatThrownBy(() -> HistoryReader.open(file))
-        .hasMessage("run.jsonl:1:1: version 2 of the format is not known here, only version 1");
+        .hasMessage("run.jsonl:1:1: version 3 of the format is not known here, only up to version 2");
 
     Files.writeString(file, "");
     assertThatThrownBy(() -> HistoryReader.open(file)).hasMessageContaining("this is empty");
@@ -317,7 +317,7 @@ class HistoryFileTest {
   @Test
   void readsLinesLongerThanBufferUpToLimit() throws IOException {
     String padded = FactJson.toLine(killed(1)) + " ".repeat(200_000);
-    Files.writeString(file, "{\"lifeboatHistory\":1}\n" + padded + "\n" + " ".repeat(5_000_000));
+    Files.writeString(file, "{\"lifeboatHistory\":2}\n" + padded + "\n" + " ".repeat(5_000_000));
 
     History history = HistoryReader.readUpToDamage(file);
 
