@@ -149,6 +149,7 @@ final class EtcdClient implements EngineClient {
   }
 
   /** Returns null after it has waited for a change. */
+  @SuppressWarnings("WaitNotInLoop") // the loop is in begin, outside the lock
   private synchronized @Nullable Attempt tryBegin(
       NodeSet barred, @Nullable NodeId substitute, long deadline) throws InterruptedException {
     NodeId leading = leader;
