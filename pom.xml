@@ -32,7 +32,7 @@
 
     <!--
       The one place of the JVM flags: tests, exec:exec, the launcher script (through files that app/pom.xml writes for it)
-      and jpackage take them from here. Common pool: the engine blocks in it. Native access: JavaFX. Unsafe: Netty and Kryo. Opened packages: Kryo inside Atomix.
+      and jpackage take them from here. Common pool: the engine blocks in it. Native access: JavaFX. Unsafe: Kryo. Opened packages: Kryo inside Atomix.
     -->
     <jvm.flags>-Djava.util.concurrent.ForkJoinPool.common.parallelism=8 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED</jvm.flags>
     <!-- What only tests need on top; app adds the headless window system. -->
@@ -96,9 +96,10 @@
     <!-- Not named javafx.version: surefire hands user properties to the test JVM, and JavaFX reads that one. -->
     <openjfx.version>26.0.2</openjfx.version>
     <atomix.version>3.1.12</atomix.version>
-    <netty.version>4.2.22.Final</netty.version>
     <guava.version>33.8.0-jre</guava.version>
     <commons-lang.version>3.22.0</commons-lang.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <jackson.version>3.3.1</jackson.version>
     <hash4j.version>0.32.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -162,8 +163,8 @@
       </dependency>
 
       <!--
-        The engine. Its own Netty, Guava, Commons Lang and SLF4J are old: newer ones are pinned.
-        Only its builders, which we do not use, scan the class path with ClassGraph.
+        The engine. Its own Guava, Commons Lang and SLF4J are old: newer ones are pinned.
+        Only its builders, which we do not use, scan the class path with ClassGraph. Only its transport, which we replace, uses Netty.
       -->
       <dependency>
         <groupId>io.atomix</groupId>
@@ -173,6 +174,10 @@
           <exclusion>
             <groupId>io.github.classgraph</groupId>
             <artifactId>classgraph</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
@@ -185,14 +190,11 @@
             <groupId>io.github.classgraph</groupId>
             <artifactId>classgraph</artifactId>
           </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
         </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-bom</artifactId>
-        <version>${netty.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
@@ -203,6 +205,23 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
         <version>${commons-lang.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+        <exclusions>
+          <!-- Its gzip does not need it. -->
+          <exclusion>
+            <groupId>commons-codec</groupId>
+            <artifactId>commons-codec</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>
@@ -622,6 +641,7 @@
                   <excludes>
                     <exclude>org.apache.commons:commons-lang3:(,3.18.0)</exclude>
                     <exclude>io.github.classgraph:classgraph:(,4.8.112)</exclude>
+                    <exclude>io.netty:*:(,4.2)</exclude>
                   </excludes>
                 </bannedDependencies>
               </rules>

@@ -16,11 +16,10 @@ public final class Logging {
     }
   }
 
-  /** With {@code --verbose}, raises the log level of the engine, the network and Lifeboat. */
+  /** With {@code --verbose}, raises the log level of the engine and Lifeboat. */
   public static void applyVerbosity(boolean verbose) {
     if (verbose && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.getLogger("io.atomix").setLevel(Level.INFO);
-      context.getLogger("io.netty").setLevel(Level.INFO);
       context.getLogger("io.lifeboat").setLevel(Level.DEBUG);
     }
   }

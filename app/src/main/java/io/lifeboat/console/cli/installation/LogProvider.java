@@ -42,7 +42,6 @@ public final class LogProvider implements SLF4JServiceProvider {
     root.addAppender(standardError());
     // The engine logs stack traces of the faults that this program injects on purpose.
     context.getLogger("io.atomix").setLevel(Level.ERROR);
-    context.getLogger("io.netty").setLevel(Level.ERROR);
     context.start();
   }
 
