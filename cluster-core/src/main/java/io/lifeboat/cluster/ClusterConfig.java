@@ -81,69 +81,6 @@ public record ClusterConfig(
         "segmentKb must be from 64 to 65536, not " + segmentKb);
   }
 
-  /** A cluster on the usual engine of this algorithm. */
-  public ClusterConfig(
-      int size,
-      int electionTimeoutMs,
-      int heartbeatMs,
-      @Nullable Path dataDirectory,
-      boolean flushOnCommit,
-      int segmentKb,
-      long seed,
-      WorkloadSettings workload,
-      ToleranceLevel tolerance,
-      Set<Strategy> strategies,
-      @Nullable PolicySource policy,
-      Algorithm algorithm,
-      Hosting hosting,
-      Access access) {
-    this(
-        size,
-        electionTimeoutMs,
-        heartbeatMs,
-        dataDirectory,
-        flushOnCommit,
-        segmentKb,
-        seed,
-        workload,
-        tolerance,
-        strategies,
-        policy,
-        EngineKind.of(algorithm),
-        hosting,
-        access);
-  }
-
-  /** A Raft cluster in this process. */
-  public ClusterConfig(
-      int size,
-      int electionTimeoutMs,
-      int heartbeatMs,
-      @Nullable Path dataDirectory,
-      boolean flushOnCommit,
-      int segmentKb,
-      long seed,
-      WorkloadSettings workload,
-      ToleranceLevel tolerance,
-      Set<Strategy> strategies,
-      @Nullable PolicySource policy) {
-    this(
-        size,
-        electionTimeoutMs,
-        heartbeatMs,
-        dataDirectory,
-        flushOnCommit,
-        segmentKb,
-        seed,
-        workload,
-        tolerance,
-        strategies,
-        policy,
-        EngineKind.ATOMIX,
-        Hosting.THREADS,
-        Access.FULL);
-  }
-
   private static void require(boolean holds, String message) {
     if (!holds) {
       throw new IllegalArgumentException(message);
@@ -162,7 +99,10 @@ public record ClusterConfig(
         WorkloadSettings.DEFAULT,
         ToleranceLevel.LOW,
         ToleranceLevel.LOW.strategies(),
-        null);
+        null,
+        EngineKind.ATOMIX,
+        Hosting.THREADS,
+        Access.FULL);
   }
 
   public ClusterConfig withSize(int nodes) {

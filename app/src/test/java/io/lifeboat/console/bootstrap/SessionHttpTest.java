@@ -21,7 +21,7 @@ class SessionHttpTest {
     Set<Boolean> seen = new HashSet<>();
     try (HttpGateway http = new HttpGateway()) {
       assertThat(http.open(0)).isEmpty();
-      for (String name : BuiltInDrills.WITH_ETCD) {
+      for (String name : BuiltInDrills.Chapter.IN_TERMINAL.drills()) {
         Drill drill = BuiltInDrills.load(name);
         Cluster cluster = new EmbeddedCluster(DrillCluster.config(drill, 1).orElseThrow());
         try (Session session = Session.of(cluster, null, drill, 1)) {

@@ -108,7 +108,7 @@ class SessionManagerTest {
   @Test
   void onlyOwnSessionStartsWithSampleKeys() throws Exception {
     await(() -> sampledKeys(own).containsAll(List.of("price", "stock", "currency")));
-    assertThat(ask(new ClientRead("price")).detail()).startsWith("100");
+    assertThat(ask(new ClientRead("price", null)).detail()).startsWith("100");
 
     try (Session exercise = exerciseAfter(own)) {
       await(() -> !sampledKeys(exercise).isEmpty());
@@ -133,7 +133,7 @@ class SessionManagerTest {
 
     assertThat(sessions.returnToOwn(second)).isSameAs(own);
 
-    await(() -> ask(new ClientRead("mine")).detail().startsWith("kept"));
+    await(() -> ask(new ClientRead("mine", null)).detail().startsWith("kept"));
     await(() -> phase(second) == Phase.STOPPED);
     assertThat(sessions.hasBackgroundSession()).isFalse();
   }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.hunt.PlanGenerator;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.console.History;
 import io.lifeboat.console.NeedsTiming;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.scenario.BuiltInScenarios;
@@ -93,7 +93,7 @@ class EveryScenarioPlayedTest {
     assertThat(CommandRun.outputOf("report", recording.toString(), "--format", "html"))
         .containsPattern(unsent);
 
-    List<FactRecord> planted = new ArrayList<>(HistoryReader.read(recording).facts());
+    List<FactRecord> planted = new ArrayList<>(History.read(recording).facts());
     planted.removeIf(record ->
         record.fact() instanceof Fact.GatewayFigures figures && figures.classes().isEmpty());
     assertThat(AccountCheck.mismatchIn(planted)).as("without the unsent requests").isPresent();
@@ -218,7 +218,7 @@ class EveryScenarioPlayedTest {
   private void assertOutcomesAddUp() throws IOException {
     List<String> mismatches = new ArrayList<>();
     for (Path recording : recordings()) {
-      AccountCheck.mismatchIn(HistoryReader.read(recording).facts())
+      AccountCheck.mismatchIn(History.read(recording).facts())
           .ifPresent(mismatch -> mismatches.add(recording.getFileName() + ": " + mismatch));
     }
     assertThat(mismatches).isEmpty();
@@ -235,7 +235,7 @@ class EveryScenarioPlayedTest {
   private void assertSentencesAreTrue() throws IOException {
     List<String> untrue = new ArrayList<>();
     for (Path recording : recordings()) {
-      assertThat(ChecksumCheck.untrueIn(HistoryReader.read(recording).facts(), ReplicaChecksum::of))
+      assertThat(ChecksumCheck.untrueIn(History.read(recording).facts(), ReplicaChecksum::of))
           .as("the checksums of %s", recording.getFileName())
           .isEmpty();
       SentenceCheck.untrueIn(recording)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.AccessRole;
-import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.PolicyLanguage;
@@ -16,6 +15,7 @@ import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.security.AuditFile;
 import io.lifeboat.cluster.security.Identity;
 import io.lifeboat.cluster.security.IdentityFiles;
+import io.lifeboat.console.History;
 import io.lifeboat.console.application.check.Examples;
 import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
@@ -55,7 +55,7 @@ class LifeboatCommandTest {
       "\"durationMs\": 100, \"checks\": [{\"name\": \"repaired\"}]}";
 
   private static final RunLimits SHORT =
-      new RunLimits(1_000, 1_000, 1_000, 1_000, 0, 0, 1_000, 1_000);
+      new RunLimits(1_000, 1_000, 1_000, 1_000, 0, 0, 1_000, 1_000, 0);
 
   @TempDir Path directory;
 
@@ -67,7 +67,7 @@ class LifeboatCommandTest {
 
   @BeforeEach
   void writeScenario() throws IOException {
-    audit = CompletableFuture.completedFuture(new WriteAudit(4, 0, 0, 0, 0, List.of()));
+    audit = CompletableFuture.completedFuture(new WriteAudit(4, 0, 0, 0, 0, 0, 0, List.of()));
     scenario = directory.resolve("mine.json");
     Files.writeString(
         scenario,
@@ -469,11 +469,11 @@ class LifeboatCommandTest {
 
   @Test
   void exitsOneWhenBrokenAndThreeWhenUnknown() {
-    audit = CompletableFuture.completedFuture(new WriteAudit(4, 0, 2, 0, 0, List.of("k1")));
+    audit = CompletableFuture.completedFuture(new WriteAudit(4, 0, 2, 0, 0, 0, 0, List.of("k1")));
     assertThat(execute("--lang", "en", "run", scenario.toString())).isEqualTo(1);
     assertThat(out.toString()).contains("Verdict: broken.", "2 acknowledged writes lost");
 
-    audit = CompletableFuture.completedFuture(new WriteAudit(4, 0, 0, 0, 3, List.of()));
+    audit = CompletableFuture.completedFuture(new WriteAudit(4, 0, 0, 0, 3, 0, 0, List.of()));
     assertThat(execute("--lang", "en", "run", scenario.toString())).isEqualTo(3);
     assertThat(out.toString()).contains("Verdict: not known.");
   }
@@ -598,8 +598,8 @@ class LifeboatCommandTest {
     Path history = directory.resolve("history.jsonl");
     execute("--lang", "en", "run", scenario.toString(), "--history", history.toString());
 
-    assertThat(HistoryReader.read(history).isComplete()).isTrue();
-    assertThat(HistoryReader.read(history).facts()).hasSizeGreaterThan(10);
+    assertThat(History.read(history).isComplete()).isTrue();
+    assertThat(History.read(history).facts()).hasSizeGreaterThan(10);
     assertThat(Files.readString(history, StandardCharsets.UTF_8))
         .doesNotContain(System.getProperty("user.dir"));
   }

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.history.History;
-import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.ComparisonReader;
 import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.console.History;
 import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.settings.PreferencesStore;
@@ -97,7 +96,7 @@ class ReleasedFilesTest {
 
   @Test
   void recordingsAreListedReadAndScored() throws IOException {
-    History history = HistoryReader.read(directory.resolve("run.lifeboat"));
+    History history = History.read(directory.resolve("run.lifeboat"));
     assertThat(history.facts()).hasSize(606);
     assertThat(history.isComplete()).isTrue();
 

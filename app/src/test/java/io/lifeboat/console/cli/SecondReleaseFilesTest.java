@@ -109,7 +109,7 @@ class SecondReleaseFilesTest {
         new EmbeddedCluster(config.withDataDirectory(directory.resolve(data)))) {
       cluster.subscribe(record -> facts.add(record.fact()));
       cluster.start().toCompletableFuture().join();
-      OperatorCommand read = new OperatorCommand.ClientRead("sample");
+      OperatorCommand read = new OperatorCommand.ClientRead("sample", null);
       Outcome answer =
           Awaitility.await()
               .atMost(Duration.ofMinutes(2))

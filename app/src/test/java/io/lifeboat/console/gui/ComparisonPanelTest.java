@@ -113,7 +113,9 @@ class ComparisonPanelTest extends GuiTest {
               List.of(
                   new RingMoment(
                       elected, NodeId.of(2), NodeStatus.RUNNING, Role.LEADER, 2, true, false, 0)),
-              0L);
+              0L,
+              null,
+              null);
         };
     openPanel();
     onFx(() -> {

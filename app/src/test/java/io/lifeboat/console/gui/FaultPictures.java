@@ -41,7 +41,7 @@ class FaultPictures extends GuiTest {
     disturb(Set.of(new Link(N1, N5)), LinkEffect.CUT);
     disturb(
         LinkShapes.between(List.of(N4), List.of(N5)),
-        LinkEffect.NONE.withBandwidth(16_000).withDuplicates(10));
+        new LinkEffect(false, 0, 0, DelayShape.UNIFORM, 0, 10, 0, 0, 16_000));
     disturb(
         LinkShapes.between(List.of(NodeId.CLIENT), List.of(N3)),
         LinkEffect.NONE.withReordering(20, 100));

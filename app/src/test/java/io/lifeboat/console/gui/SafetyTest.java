@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.checker.linearizability.CheckLimits;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityChecker;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityFacts;
+import io.lifeboat.cluster.checker.linearizability.StartingValue;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.ClientAction;
@@ -64,7 +65,8 @@ class SafetyTest extends GuiTest {
                     operation("c1", ClientAction.WRITE, "v17", null, 1_000_000),
                     operation("c2", ClientAction.WRITE, "v18", null, 2_000_000),
                     operation("c3", ClientAction.READ, null, "v17", 3_000_000)),
-                CheckLimits.STANDARD),
+                CheckLimits.STANDARD,
+                StartingValue.ABSENT),
             0,
             false,
             4_000_000));

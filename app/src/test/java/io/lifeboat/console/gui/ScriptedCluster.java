@@ -159,10 +159,11 @@ public final class ScriptedCluster implements Cluster {
                 0,
                 700L + 90L * node.number(),
                 3_100L));
-        links.add(new LinkTraffic(node, leader, Map.of(MessageKind.APPEND, 25L), 0));
+        links.add(new LinkTraffic(node, leader, Map.of(MessageKind.APPEND, 25L), 0, null, null));
       }
     }
-    links.add(new LinkTraffic(NodeId.CLIENT, leader, Map.of(MessageKind.CLIENT, 25L), 0));
+    links.add(
+        new LinkTraffic(NodeId.CLIENT, leader, Map.of(MessageKind.CLIENT, 25L), 0, null, null));
     tell(new Fact.Traffic(500, links));
     tell(new Fact.WritesCounted(commit, 0L));
     tell(

@@ -38,17 +38,6 @@ public record WriteAudit(
     details = details.stream().limit(MAX_DETAILS).toList();
   }
 
-  /** The result for a run in which no backup replaced writes. */
-  public WriteAudit(
-      long acknowledged,
-      long notKnown,
-      long lost,
-      long doubled,
-      long unreadable,
-      List<String> details) {
-    this(acknowledged, notKnown, lost, doubled, unreadable, 0, 0, details);
-  }
-
   /** The lost writes; null if none was found, but not every key was read. */
   public @Nullable Long lostIfKnown() {
     return ifKnown(lost);

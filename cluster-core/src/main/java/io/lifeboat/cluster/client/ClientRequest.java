@@ -4,8 +4,6 @@ import io.lifeboat.cluster.model.RequestPriority;
 
 /** A request for one key. */
 public sealed interface ClientRequest {
-  String key();
-
   RequestPriority priority();
 
   record Get(String key, RequestPriority priority) implements ClientRequest {}

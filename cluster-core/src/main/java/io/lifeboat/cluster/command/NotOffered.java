@@ -1,6 +1,5 @@
 package io.lifeboat.cluster.command;
 
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.SwitchName;
@@ -31,20 +30,9 @@ public final class NotOffered {
         .or(() -> CommandSupport.of(engine).unavailableReason(command));
   }
 
-  /** Why the usual engine of the algorithm does not offer the command. */
-  public static Optional<Explanation> by(
-      Algorithm algorithm, Placement placement, Command command) {
-    return by(EngineKind.of(algorithm), placement, command);
-  }
-
   /** Why the engine does not offer the command, wherever the nodes run. */
   public static Optional<Explanation> by(EngineKind engine, Command command) {
     return CommandSupport.of(engine).refusalReason(command);
-  }
-
-  /** Why the usual engine of the algorithm does not offer the command, wherever the nodes run. */
-  public static Optional<Explanation> by(Algorithm algorithm, Command command) {
-    return by(EngineKind.of(algorithm), command);
   }
 
   /** Why such a cluster cannot be started on this machine; empty when it can. It may block. */
@@ -54,11 +42,6 @@ public final class NotOffered {
         .refusalReason(placement)
         .map(reason -> reason.of())
         .or(CommandSupport.of(engine)::unavailableReason);
-  }
-
-  /** Whether a running cluster of the engine can change to this level. It can start with any. */
-  public static boolean offers(EngineKind engine, ToleranceLevel level) {
-    return by(engine, new SwitchCommand.SetTolerance(level)).isEmpty();
   }
 
   /** Whether the engine has this switch. */
@@ -71,11 +54,6 @@ public final class NotOffered {
     return level.switches().stream()
         .filter(name -> offers(engine, name))
         .collect(Collectors.toSet());
-  }
-
-  /** The switches that a tolerance level turns on with the usual engine of the algorithm. */
-  public static Set<SwitchName> switchesOf(Algorithm algorithm, ToleranceLevel level) {
-    return switchesOf(EngineKind.of(algorithm), level);
   }
 
   /**

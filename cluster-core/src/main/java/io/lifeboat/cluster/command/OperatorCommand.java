@@ -93,10 +93,6 @@ public sealed interface OperatorCommand extends Command {
       priority = unlessNormal(priority);
     }
 
-    public ClientRead(String key) {
-      this(key, null);
-    }
-
     @Override
     public AccessRole requiredRole() {
       return AccessRole.VIEWER;

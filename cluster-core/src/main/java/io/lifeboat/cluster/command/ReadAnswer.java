@@ -32,11 +32,6 @@ public record ReadAnswer(
     return new ReadAnswer(value, index, replica);
   }
 
-  /** The English text of {@link #toPhrase}. */
-  public String words() {
-    return toPhrase().toString();
-  }
-
   /** The answer in an outcome; null when the read was not answered. */
   public static @Nullable ReadAnswer of(Outcome outcome) {
     if (!(outcome instanceof Outcome.Ok)) {

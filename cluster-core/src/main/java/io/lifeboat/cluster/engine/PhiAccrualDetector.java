@@ -10,7 +10,7 @@ package io.lifeboat.cluster.engine;
  * ({@value #SUSPICIOUS} and above) are excluded from the statistics. Two arrivals closer than half
  * the expected interval count as one, because only heartbeats are regular. Thread-safe.
  */
-public final class PhiAccrualDetector {
+final class PhiAccrualDetector {
   /** The highest φ that is reported, so that it always stays a finite number. */
   public static final double HIGHEST = 100;
 

@@ -17,9 +17,4 @@ public record FactRecord(
     long sequence, long atMicros, String observer, @Nullable CommandId cause, Fact fact) {
 
   public static final String CONDUCTOR = "conductor";
-
-  /** When it was observed, in milliseconds since the run started. */
-  public double atMs() {
-    return atMicros / 1_000.0;
-  }
 }

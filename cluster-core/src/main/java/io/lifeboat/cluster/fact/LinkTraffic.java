@@ -26,8 +26,4 @@ public record LinkTraffic(
   public LinkTraffic {
     sent = MessageCounts.copyOf(sent);
   }
-
-  public LinkTraffic(NodeId from, NodeId to, Map<MessageKind, Long> sent, long lost) {
-    this(from, to, sent, lost, null, null);
-  }
 }

@@ -1,13 +1,11 @@
 package io.lifeboat.cluster.history;
 
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.JsonNode;
-import io.lifeboat.cluster.history.migration.Version1;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.history.migration.Version1;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.JsonErrors;
@@ -18,10 +16,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.StdConverter;
 
 /**

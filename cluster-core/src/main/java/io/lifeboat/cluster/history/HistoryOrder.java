@@ -43,10 +43,10 @@ public final class HistoryOrder {
    *
    * @param torn whether an incomplete line follows
    */
-  public History.End end(boolean torn) {
+  public HistoryEnd end(boolean torn) {
     if (closed) {
-      return History.End.CLOSED;
+      return HistoryEnd.CLOSED;
     }
-    return torn ? History.End.TORN : History.End.OPEN;
+    return torn ? HistoryEnd.TORN : HistoryEnd.OPEN;
   }
 }

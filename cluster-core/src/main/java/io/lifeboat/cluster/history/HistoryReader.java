@@ -1,12 +1,10 @@
 package io.lifeboat.cluster.history;
 
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,42 +40,6 @@ public final class HistoryReader implements AutoCloseable {
    */
   public static HistoryReader open(Path file) throws IOException {
     return new HistoryReader(HistoryTape.open(file));
-  }
-
-  /**
-   * Reads the whole history.
-   *
-   * @throws HistoryDamagedException when a line is damaged
-   */
-  public static History read(Path file) throws IOException {
-    try (HistoryReader reader = open(file)) {
-      List<FactRecord> facts = new ArrayList<>();
-      for (FactRecord fact = reader.next(); fact != null; fact = reader.next()) {
-        facts.add(fact);
-      }
-      return new History(reader.header(), facts, reader.notes, reader.end(), Optional.empty());
-    }
-  }
-
-  /** Reads the history up to the first damage, which is reported. */
-  public static History readUpToDamage(Path file) throws IOException {
-    try (HistoryReader reader = open(file)) {
-      List<FactRecord> facts = new ArrayList<>();
-      Optional<Damage> damage = Optional.empty();
-      try {
-        for (FactRecord fact = reader.next(); fact != null; fact = reader.next()) {
-          facts.add(fact);
-        }
-      } catch (HistoryDamagedException e) {
-        damage = Optional.of(e.damage());
-      }
-      History.End end = damage.isPresent() ? History.End.DAMAGED : reader.end();
-      return new History(reader.header(), facts, reader.notes, end, damage);
-    }
-  }
-
-  public HistoryHeader header() {
-    return tape.header();
   }
 
   /** The next fact, or null at the end. */
@@ -116,7 +78,7 @@ public final class HistoryReader implements AutoCloseable {
   }
 
   /** How the history ends. Final once {@link #next} has returned null. */
-  public History.End end() {
+  public HistoryEnd end() {
     return order.end(torn);
   }
 

@@ -98,17 +98,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   /**
    * Starts a history and replaces the content of the file.
    *
-   * @throws IOException when the file cannot be written
-   */
-  public static HistoryWriter open(Path file, long maxBytes) throws IOException {
-    return open(file, maxBytes, UnaryOperator.identity());
-  }
-
-  /**
-   * Starts a history whose lines are changed before they are written. The result must still be a
-   * valid fact line.
-   *
-   * @param cleaned called on the writer's thread
+   * @param cleaned changes each line on the writer's thread; the result must be a valid fact line
    */
   public static HistoryWriter open(Path file, long maxBytes, UnaryOperator<String> cleaned)
       throws IOException {

@@ -11,7 +11,7 @@ import java.util.Map;
  *     steps change when a plan shrinks
  * @param fields texts, numbers, truth values and lists of them, in the order of the file
  */
-public record DrawnStep(int id, long atMs, String word, Map<String, Object> fields) {
+record DrawnStep(int id, long atMs, String word, Map<String, Object> fields) {
   static final String DURATION = "durationMs";
   static final String REVERTED = "step";
 

@@ -32,7 +32,6 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.scenario.EventKind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -67,13 +66,6 @@ final class Moves {
           List.of(MessageKind.POLL, MessageKind.VOTE),
           List.of(MessageKind.CONFIGURE, MessageKind.MEMBERSHIP, MessageKind.INSTALL),
           List.of(MessageKind.CLIENT));
-
-  /**
-   * Operators' steps that came after the hunt's release. As moves, they would change its seeds'
-   * plans.
-   */
-  static final Set<CommandKind> LEFT_OUT =
-      Set.of(CommandKind.DELETE_OLD_LOAD, CommandKind.ACTIVATE_POLICY);
 
   static final List<Move> ALL = all();
 

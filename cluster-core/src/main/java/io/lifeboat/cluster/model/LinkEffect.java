@@ -98,34 +98,8 @@ public record LinkEffect(
         bytesPerSecond);
   }
 
-  public LinkEffect withDuplicates(double percent) {
-    return new LinkEffect(
-        cut,
-        delayMs,
-        jitterMs,
-        shape,
-        lossPercent,
-        percent,
-        reorderPercent,
-        reorderMs,
-        bytesPerSecond);
-  }
-
   public LinkEffect withReordering(double percent, int ms) {
     return new LinkEffect(
         cut, delayMs, jitterMs, shape, lossPercent, duplicatePercent, percent, ms, bytesPerSecond);
-  }
-
-  public LinkEffect withBandwidth(int bytes) {
-    return new LinkEffect(
-        cut,
-        delayMs,
-        jitterMs,
-        shape,
-        lossPercent,
-        duplicatePercent,
-        reorderPercent,
-        reorderMs,
-        bytes);
   }
 }

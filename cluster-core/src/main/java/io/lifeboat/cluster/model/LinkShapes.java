@@ -10,8 +10,6 @@ import java.util.Set;
  * same partition, so the preview and the fault agree.
  */
 public final class LinkShapes {
-  /** A bridge needs two halves and a node between them. */
-  public static final int LEAST_FOR_BRIDGE = 3;
 
   /** With fewer members no link needs to be cut. */
   public static final int LEAST_FOR_RING = 4;

@@ -59,9 +59,4 @@ public enum ToleranceLevel {
   public boolean usesTls(Placement placement) {
     return isSecure() || placement == Placement.HOSTS;
   }
-
-  /** Always true. Kept for compatibility. */
-  public boolean isComplete() {
-    return true;
-  }
 }

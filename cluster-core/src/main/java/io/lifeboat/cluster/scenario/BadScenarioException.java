@@ -11,11 +11,6 @@ public final class BadScenarioException extends Exception {
   private final String file;
   private final transient Phrase problem;
 
-  /** For a problem that has no translation. */
-  public BadScenarioException(String file, int line, int column, String problem) {
-    this(file, line, column, Phrase.verbatim(problem));
-  }
-
   public BadScenarioException(String file, int line, int column, Phrase problem) {
     super(file + ":" + line + ":" + column + ": " + problem);
     this.line = line;
@@ -32,11 +27,6 @@ public final class BadScenarioException extends Exception {
   /** Describes the expected input, without the location. */
   public Phrase phrase() {
     return problem;
-  }
-
-  /** The same in English. */
-  public String problem() {
-    return problem.toString();
   }
 
   /** Counted from 1. */

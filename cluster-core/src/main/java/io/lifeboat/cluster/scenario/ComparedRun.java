@@ -36,32 +36,6 @@ public record ComparedRun(
     }
   }
 
-  /** A result without the times at which requests were due. */
-  public ComparedRun(
-      Variant variant,
-      ScenarioReport report,
-      List<ServiceMoment> service,
-      @Nullable List<RingMoment> nodes,
-      @Nullable Long connectionsRefused,
-      @Nullable Map<Integer, Long> stepTimesMs) {
-    this(variant, report, service, nodes, connectionsRefused, stepTimesMs, null);
-  }
-
-  /** A result without the times of the steps. */
-  public ComparedRun(
-      Variant variant,
-      ScenarioReport report,
-      List<ServiceMoment> service,
-      @Nullable List<RingMoment> nodes,
-      @Nullable Long connectionsRefused) {
-    this(variant, report, service, nodes, connectionsRefused, null);
-  }
-
-  /** A result without the changes of the nodes. */
-  public ComparedRun(Variant variant, ScenarioReport report, List<ServiceMoment> service) {
-    this(variant, report, service, null, null);
-  }
-
   /**
    * The 99th percentile of the latencies of critical requests, or of normal ones when the load has
    * no critical requests; null without answers.

@@ -32,11 +32,6 @@ public sealed interface Located {
     };
   }
 
-  /** The same in English. */
-  default String found() {
-    return describe().toString();
-  }
-
   /** Line and column, both counted from 1. */
   record Place(int line, int column) {
     static Place of(TokenStreamLocation location) {

@@ -59,15 +59,10 @@ public final class ObjectReader {
 
   /** Reads an object that may have any fields. */
   public static ObjectReader open(Located value, Phrase what, Mistakes mistakes) {
-    return of(
-        value,
-        shapeOf(what, value instanceof Located.Obj object ? object.fields().keySet() : List.of()),
-        mistakes);
-  }
-
-  /** A shape that only names its fields. */
-  static Shape.Obj shapeOf(Phrase what, Collection<String> names) {
-    return new Shape.Obj(what, names.stream().<Property<?>>map(Property::flag).toList(), null);
+    Collection<String> names =
+        value instanceof Located.Obj object ? object.fields().keySet() : List.of();
+    List<Property<?>> fields = names.stream().<Property<?>>map(Property::flag).toList();
+    return of(value, new Shape.Obj(what, fields, null), mistakes);
   }
 
   /** Reads an object of one of several kinds; empty if its kind is not known. */
@@ -87,15 +82,6 @@ public final class ObjectReader {
     ObjectReader reader = new ObjectReader(new Located.Obj(place, Map.of()), shape, unheard);
     reader.report(place, Phrase.EMPTY);
     return reader;
-  }
-
-  /**
-   * @deprecated use {@link #open} within {@link #strictly(String, Function)}
-   */
-  @Deprecated
-  public static <T> T strictly(Fields fields, Function<ObjectReader, T> parser)
-      throws BadScenarioException {
-    return fields.read(parser);
   }
 
   /** Runs a parser, and throws its first mistake. The others are suppressed exceptions. */
@@ -146,35 +132,12 @@ public final class ObjectReader {
 
   // Mistakes
 
-  /**
-   * @deprecated see {@link Fields}
-   */
-  @Deprecated
-  public interface Read<T> {
-    T from(Fields fields) throws BadScenarioException;
-  }
-
-  /**
-   * What was read, or the stand-in after a mistake.
-   *
-   * @deprecated see {@link Fields}
-   */
-  @Deprecated
-  public <T> T attempt(Read<T> read, T standIn) {
-    try {
-      return read.from(Fields.open(mistakes.file(), object, shape.what()));
-    } catch (BadScenarioException e) {
-      report(new Place(e.line(), e.column()), e.phrase());
-      return standIn;
-    }
-  }
-
   /** Reports a value that is not what its field takes. */
   public void reportWrong(String name, Phrase expected, Located value) {
     report(value.place(), mustBe(name, expected, value));
   }
 
-  static Phrase mustBe(String name, Phrase expected, Located value) {
+  private static Phrase mustBe(String name, Phrase expected, Located value) {
     Phrase found =
         value instanceof Located.Arr list
             ? FileError.LIST_OF.of(list.items().size())
@@ -481,7 +444,7 @@ public final class ObjectReader {
         : items(property.name(), list.expected(), list.least(), list.most());
   }
 
-  List<Located> items(String name, Phrase expected, int least, int most) {
+  private List<Located> items(String name, Phrase expected, int least, int most) {
     return read(
             name,
             expected,

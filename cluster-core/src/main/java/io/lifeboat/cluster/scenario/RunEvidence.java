@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param faultsEnded whether the recovery after the last fault was probed
  * @param repairs the last news of each node that was repaired
  */
-public record RunEvidence(
+record RunEvidence(
     SafetyChecker safety,
     CheckResult digests,
     @Nullable WriteAudit audit,
@@ -44,85 +44,5 @@ public record RunEvidence(
   public RunEvidence {
     recoveries = List.copyOf(recoveries);
     repairs = List.copyOf(repairs);
-  }
-
-  /** The data of a run in which no recovery was probed. */
-  public RunEvidence(
-      SafetyChecker safety,
-      CheckResult digests,
-      @Nullable WriteAudit audit,
-      String auditMissing,
-      @Nullable Long unavailableMs,
-      OperationCounter.Totals operations,
-      LeaderlessService leaderless,
-      long factsMissing,
-      @Nullable OperationsJudged clientHistory,
-      String clientHistoryMissing,
-      long threadsLateMs) {
-    this(
-        safety,
-        digests,
-        audit,
-        auditMissing,
-        unavailableMs,
-        operations,
-        leaderless,
-        factsMissing,
-        clientHistory,
-        clientHistoryMissing,
-        threadsLateMs,
-        List.of(),
-        false,
-        List.of(),
-        null);
-  }
-
-  /** The data of a run without delayed threads. */
-  public RunEvidence(
-      SafetyChecker safety,
-      CheckResult digests,
-      @Nullable WriteAudit audit,
-      String auditMissing,
-      @Nullable Long unavailableMs,
-      OperationCounter.Totals operations,
-      LeaderlessService leaderless,
-      long factsMissing,
-      @Nullable OperationsJudged clientHistory,
-      String clientHistoryMissing) {
-    this(
-        safety,
-        digests,
-        audit,
-        auditMissing,
-        unavailableMs,
-        operations,
-        leaderless,
-        factsMissing,
-        clientHistory,
-        clientHistoryMissing,
-        0);
-  }
-
-  /** The data of a run without client operations. */
-  public RunEvidence(
-      SafetyChecker safety,
-      CheckResult digests,
-      @Nullable WriteAudit audit,
-      String auditMissing,
-      @Nullable Long unavailableMs,
-      OperationCounter.Totals operations,
-      LeaderlessService leaderless,
-      long factsMissing) {
-    this(
-        safety,
-        digests,
-        audit,
-        auditMissing,
-        unavailableMs,
-        operations,
-        leaderless,
-        factsMissing,
-        null,
-        "The operations of clients were not kept.");
   }
 }

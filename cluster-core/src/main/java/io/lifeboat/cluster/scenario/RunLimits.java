@@ -33,17 +33,4 @@ public record RunLimits(
     return new RunLimits(
         startMs, readyMs, leaderMs, ms, quietMs, freshMs, auditMs, closeMs, calmMs);
   }
-
-  /** Limits for a run that starts right after the first acknowledged write. */
-  public RunLimits(
-      long startMs,
-      long readyMs,
-      long leaderMs,
-      long outcomeMs,
-      long quietMs,
-      long freshMs,
-      long auditMs,
-      long closeMs) {
-    this(startMs, readyMs, leaderMs, outcomeMs, quietMs, freshMs, auditMs, closeMs, 0);
-  }
 }

@@ -1,9 +1,5 @@
 package io.lifeboat.cluster.scenario;
 
-import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.cluster.model.Hosting;
-import io.lifeboat.cluster.model.WorkloadSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -57,70 +53,6 @@ public final class ScenarioParser {
   /** Reads a scenario that was assembled from the parts of another file. */
   public static Scenario parse(String file, Located document) throws BadScenarioException {
     return ObjectReader.strictly(file, mistakes -> ScenarioFormat.read(document, mistakes));
-  }
-
-  /**
-   * @deprecated use {@link ClusterFields}
-   */
-  @Deprecated
-  public static Algorithm algorithm(Fields fields) throws BadScenarioException {
-    return fields.read(it -> it.word(ClusterFields.ALGORITHM));
-  }
-
-  /**
-   * @deprecated use {@link ClusterFields}
-   */
-  @Deprecated
-  public static int nodes(Fields fields) throws BadScenarioException {
-    return fields.read(it -> (int) it.wholeNumber(ClusterFields.NODES));
-  }
-
-  /**
-   * @deprecated use {@link ClusterFields}
-   */
-  @Deprecated
-  public static int electionTimeoutMs(Fields fields) throws BadScenarioException {
-    return fields.read(it -> (int) it.wholeNumber(ClusterFields.ELECTION_TIMEOUT));
-  }
-
-  /**
-   * @deprecated use {@link ClusterFields}
-   */
-  @Deprecated
-  public static int heartbeatMs(Fields fields, int electionTimeoutMs) throws BadScenarioException {
-    return fields.read(it -> ClusterFields.heartbeatMs(it, electionTimeoutMs));
-  }
-
-  /**
-   * @deprecated use {@link ClusterFields}
-   */
-  @Deprecated
-  public static int segmentKb(Fields fields) throws BadScenarioException {
-    return fields.read(it -> (int) it.wholeNumber(ClusterFields.SEGMENT));
-  }
-
-  /**
-   * @deprecated use {@link ClusterFields}
-   */
-  @Deprecated
-  public static EngineKind engine(Fields fields) throws BadScenarioException {
-    return fields.read(ClusterFields::engine);
-  }
-
-  /**
-   * @deprecated use {@link ClusterFields}
-   */
-  @Deprecated
-  public static Hosting hosting(Fields fields) throws BadScenarioException {
-    return fields.read(ClusterFields::hosting);
-  }
-
-  /**
-   * @deprecated use {@link ClusterFields}
-   */
-  @Deprecated
-  public static WorkloadSettings workload(String file, Fields fields) throws BadScenarioException {
-    return fields.in(file).read(ClusterFields::workload);
   }
 
   /** The entry for a word that was already checked. */

@@ -4,10 +4,8 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -55,11 +53,6 @@ public record Step(
     /** Refused, for example a write while the read-only switch is on. */
     FAIL,
     ANY;
-
-    /** The name in the file. */
-    public String word() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 
   /** Whether it has no time in its file, and so starts when the steps before it have finished. */
@@ -76,11 +69,6 @@ public record Step(
   }
 
   /** Why this step cannot succeed on such a cluster; empty when it can, or need not. */
-  public Optional<Explanation> notOfferedBy(Algorithm algorithm, Placement placement) {
-    return notOfferedBy(EngineKind.of(algorithm), placement);
-  }
-
-  /** Like {@link #notOfferedBy(Algorithm, Placement)}, for any engine. */
   public Optional<Explanation> notOfferedBy(EngineKind engine, Placement placement) {
     Optional<Explanation> never =
         when == null ? Optional.empty() : when.event().unsupportedReason(engine);

@@ -12,17 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param service the account of the whole run
  * @param clockStartMicros on the clock of the facts
  */
-public record Symptoms(
+record Symptoms(
     long elections,
     long quietMs,
     AlarmWatch.@Nullable Seen alarms,
     ServiceAccount service,
     long clockStartMicros) {
-
-  /** Symptoms without the clients' account. */
-  public Symptoms(long elections, long quietMs, AlarmWatch.@Nullable Seen alarms) {
-    this(elections, quietMs, alarms, ServiceAccount.EMPTY, 0);
-  }
 
   /** Requests that were due while the clock ran may end after it has stopped. */
   Symptoms with(ServiceAccount settled) {

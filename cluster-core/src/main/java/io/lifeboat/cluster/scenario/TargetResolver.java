@@ -60,12 +60,7 @@ public final class TargetResolver {
     return !lacksLeader && !picture.commands().isBlocking(action);
   }
 
-  /** The chosen nodes, each at most once; empty when a selector finds none. */
-  public List<NodeId> resolve(Target target) {
-    return resolve(target, Set.of());
-  }
-
-  /** The chosen nodes, without those that are already taken. */
+  /** The chosen nodes, each once and none of those taken; empty when a selector finds none. */
   public List<NodeId> resolve(Target target, Set<NodeId> taken) {
     Set<NodeId> chosen = new LinkedHashSet<>();
     for (Target.Selector selector : target.selectors()) {

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.text.HashedPrefix;
  * only for equal values. The padding in the built-in client's values becomes a run, so that their
  * number stays readable: {@code 17.{62}}.
  */
-public final class ShortValue {
+final class ShortValue {
   static final int LONGEST = 40;
   private static final int SHORTEST_RUN = 8;
   private static final int PREFIX = 16;

@@ -144,7 +144,7 @@ class SafetyBoundariesTest {
   @ParameterizedTest
   @CsvSource({"0, 0, 0", "0, 1,", "2, 1, 2"})
   void unreadableKeyLeavesLossNotKnownUnlessOneWasFound(long found, long unreadable, Long known) {
-    WriteAudit audit = new WriteAudit(9, 0, found, found, unreadable, List.of());
+    WriteAudit audit = new WriteAudit(9, 0, found, found, unreadable, 0, 0, List.of());
 
     assertThat(audit.lostIfKnown()).isEqualTo(known);
     assertThat(audit.doubledIfKnown()).isEqualTo(known);

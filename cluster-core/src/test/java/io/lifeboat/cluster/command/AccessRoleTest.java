@@ -45,7 +45,7 @@ class AccessRoleTest {
 
   @Test
   void roleIncludesTheRolesBeforeIt() {
-    Command read = new OperatorCommand.ClientRead("k");
+    Command read = new OperatorCommand.ClientRead("k", null);
     Command backUp = new OperatorCommand.BackUp();
     Command fault = new NemesisCommand.SplitVote(0);
 

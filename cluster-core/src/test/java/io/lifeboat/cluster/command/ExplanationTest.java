@@ -49,7 +49,7 @@ class ExplanationTest {
   @Test
   void leavesUserValuesUnchanged() {
     for (String value : List.of("n1 is not running", "n2 is quarantined: x", "no value; a")) {
-      String returned = new ReadAnswer(value, 7, null).words();
+      String returned = new ReadAnswer(value, 7, null).toPhrase().toString();
       assertThat(Explanation.find(returned))
           .contains(new Found(Explanation.READ_VALUE, List.of(value, 7L)));
     }

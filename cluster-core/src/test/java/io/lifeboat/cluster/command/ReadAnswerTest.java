@@ -21,14 +21,15 @@ class ReadAnswerTest {
   void roundTripsThroughText(String value) {
     ReadAnswer linearizable = new ReadAnswer(value, 7, null);
     ReadAnswer stale = new ReadAnswer(value, 7, NodeId.of(2));
-    assertThat(ReadAnswer.of(new Outcome.Ok(linearizable.words()))).isEqualTo(linearizable);
-    assertThat(ReadAnswer.of(new Outcome.Ok(stale.words()))).isEqualTo(stale);
+    assertThat(ReadAnswer.of(new Outcome.Ok(linearizable.toPhrase().toString())))
+        .isEqualTo(linearizable);
+    assertThat(ReadAnswer.of(new Outcome.Ok(stale.toPhrase().toString()))).isEqualTo(stale);
   }
 
   @Test
   void absentKeyHasNoValue() {
     ReadAnswer none = new ReadAnswer(null, 0, null);
-    assertThat(none.words()).isEqualTo("no value");
+    assertThat(none.toPhrase().toString()).isEqualTo("no value");
     assertThat(ReadAnswer.of(new Outcome.Ok("no value"))).isEqualTo(none);
     assertThat(ReadAnswer.of(new Outcome.Ok("no value, as n3 has it; may be behind")))
         .isEqualTo(new ReadAnswer(null, 0, NodeId.of(3)));

@@ -8,13 +8,13 @@ import io.lifeboat.cluster.fact.FactRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +31,8 @@ class CompressedHistoryTest {
   @BeforeEach
   void write() throws IOException {
     file = directory.resolve("run.lifeboat.gz");
-    try (HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES)) {
+    try (HistoryWriter writer =
+        HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES, UnaryOperator.identity())) {
       FACTS.forEach(writer::onFact);
     }
     try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
@@ -41,30 +42,22 @@ class CompressedHistoryTest {
 
   @Test
   void recognisesGzipByContent() throws IOException {
-    History history = HistoryReader.read(Files.move(file, directory.resolve("mail.bin")));
+    History history = History.read(Files.move(file, directory.resolve("mail.bin")));
 
     assertThat(history.facts()).isEqualTo(FACTS);
     assertThat(history.isComplete()).isTrue();
-    assertThat(HistoryReader.read(Files.write(file, text)).facts()).isEqualTo(FACTS);
-  }
-
-  @Test
-  void readsCompressedUtf16() throws IOException {
-    compress(new String(text, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_16));
-
-    assertThat(HistoryReader.read(file).facts()).isEqualTo(FACTS);
+    assertThat(History.read(Files.write(file, text)).facts()).isEqualTo(FACTS);
   }
 
   @Test
   void fileOfKilledWriterHasAllWrittenFacts() throws IOException {
-    try (HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES)) {
-      assertThat(HistoryReader.read(file).facts()).isEmpty();
+    try (HistoryWriter writer =
+        HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES, UnaryOperator.identity())) {
+      assertThat(History.read(file).facts()).isEmpty();
       FACTS.forEach(writer::onFact);
 
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> HistoryReader.read(file).facts().equals(FACTS));
-      assertThat(HistoryReader.read(file).end()).isEqualTo(History.End.OPEN);
+      await().atMost(Duration.ofMinutes(1)).until(() -> History.read(file).facts().equals(FACTS));
+      assertThat(History.read(file).end()).isEqualTo(HistoryEnd.OPEN);
     }
   }
 
@@ -72,12 +65,11 @@ class CompressedHistoryTest {
   void cutFileGivesItsFirstFactsOrNamesCause() throws IOException {
     byte[] packed = Files.readAllBytes(file);
 
-    History history =
-        HistoryReader.read(Files.write(file, Arrays.copyOf(packed, packed.length / 2)));
+    History history = History.read(Files.write(file, Arrays.copyOf(packed, packed.length / 2)));
 
     assertThat(history.facts()).isNotEmpty().isEqualTo(FACTS.subList(0, history.facts().size()));
-    assertThat(history.end()).isIn(History.End.TORN, History.End.OPEN);
-    assertThatThrownBy(() -> HistoryReader.read(Files.write(file, Arrays.copyOf(packed, 20))))
+    assertThat(history.end()).isIn(HistoryEnd.TORN, HistoryEnd.OPEN);
+    assertThatThrownBy(() -> History.read(Files.write(file, Arrays.copyOf(packed, 20))))
         .hasMessageContaining("(gzip) is cut short");
   }
 
@@ -88,7 +80,7 @@ class CompressedHistoryTest {
       byte[] changed = packed.clone();
       changed[at] ^= 0x10;
 
-      History history = HistoryReader.readUpToDamage(Files.write(file, changed));
+      History history = History.readUpToDamage(Files.write(file, changed));
 
       assertThat(history.facts()).startsWith(FACTS.getFirst());
       assertThat(history.damage().orElseThrow().message()).contains("(gzip) is damaged");

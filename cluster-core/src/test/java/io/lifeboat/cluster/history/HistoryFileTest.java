@@ -8,6 +8,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,11 +39,13 @@ class HistoryFileTest {
   @Test
   void roundTripsFacts() throws IOException {
     write(SampleFacts.all(), HistoryWriter.DEFAULT_MAX_BYTES, 1_000);
-    History history = HistoryReader.read(file);
+    History history = History.read(file);
 
     assertThat(history.facts()).isEqualTo(SampleFacts.all());
-    assertThat(history.header().startedAt()).isEqualTo(Instant.parse("2026-04-01T12:00:00Z"));
-    assertThat(history.end()).isEqualTo(History.End.CLOSED);
+    try (HistoryTape tape = HistoryTape.open(file)) {
+      assertThat(tape.header().startedAt()).isEqualTo(Instant.parse("2026-04-01T12:00:00Z"));
+    }
+    assertThat(history.end()).isEqualTo(HistoryEnd.CLOSED);
     assertThat(history.isComplete()).isTrue();
   }
 
@@ -50,7 +53,8 @@ class HistoryFileTest {
   void flushesLevelsWithoutEventOrClose() throws IOException {
     NodeId node = NodeId.of(1);
     Fact levels = new Fact.NodeLevels(node, 1, node, 7, 7, 7);
-    try (HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES)) {
+    try (HistoryWriter writer =
+        HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES, UnaryOperator.identity())) {
       writer.onFact(new FactRecord(1, 0, "n1", null, levels));
 
       await()
@@ -72,7 +76,6 @@ class HistoryFileTest {
     for (String saved :
         List.of(
             "\uFEFF" + text.replace("\n", "\r\n"),
-            text.replace('\n', '\r'),
             text + "\r\n\n",
             text.strip(),
             text.replaceAll("(?m)^\\{\"sequence\":", "{ \"sequence\": "),
@@ -80,16 +83,25 @@ class HistoryFileTest {
       Files.writeString(file, saved);
       assertWhole();
     }
-    for (String saved : List.of(text, text.replace('\n', '\r'))) {
-      Files.write(file, ("\uFEFF" + saved).getBytes(StandardCharsets.UTF_16LE));
-      assertWhole();
+  }
+
+  @Test
+  void namesEncodingOfFileSavedAsUtf16() throws IOException {
+    write(SampleFacts.all(), HistoryWriter.DEFAULT_MAX_BYTES, 1_000);
+    String text = "\uFEFF" + Files.readString(file);
+
+    for (Charset saved : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+      Files.writeString(file, text, saved);
+      assertThatThrownBy(() -> History.read(file))
+          .isInstanceOf(HistoryDamagedException.class)
+          .hasMessageContaining("not text in UTF-8");
     }
   }
 
   private void assertWhole() throws IOException {
-    History history = HistoryReader.read(file);
+    History history = History.read(file);
     assertThat(history.facts()).isEqualTo(SampleFacts.all());
-    assertThat(history.end()).isEqualTo(History.End.CLOSED);
+    assertThat(history.end()).isEqualTo(HistoryEnd.CLOSED);
 
     List<FactRecord> facts = new ArrayList<>();
     List<HistoryNote> notes = new ArrayList<>();
@@ -122,7 +134,7 @@ class HistoryFileTest {
     List<FactRecord> facts = new ArrayList<>(SampleFacts.all());
     facts.subList(3, 6).clear();
     write(facts, HistoryWriter.DEFAULT_MAX_BYTES, 1_000);
-    History history = HistoryReader.read(file);
+    History history = History.read(file);
 
     assertThat(history.facts()).isEqualTo(facts);
     assertThat(history.notes()).contains(new HistoryNote(HistoryNote.Kind.FACTS_MISSING, 3));
@@ -140,7 +152,7 @@ class HistoryFileTest {
         writer.onFact(killed(i));
       }
     }
-    History history = HistoryReader.read(file);
+    History history = History.read(file);
     long missing =
         history.notes().stream()
             .filter(note -> note.note() == HistoryNote.Kind.FACTS_MISSING)
@@ -170,7 +182,7 @@ class HistoryFileTest {
       writer.onShortage(announced::add);
       facts.forEach(writer::onFact);
     }
-    History history = HistoryReader.read(file);
+    History history = History.read(file);
 
     assertThat(Files.size(file)).isBetween(maxBytes * 3 / 4, maxBytes);
     assertThat(history.notes())
@@ -198,22 +210,22 @@ class HistoryFileTest {
     String kept = String.join("\n", lines.subList(0, 6)) + "\n";
     Files.writeString(file, kept + lines.get(6).substring(0, 20));
 
-    assertThat(HistoryReader.read(file).facts()).isEqualTo(SampleFacts.all().subList(0, 5));
-    assertThat(HistoryReader.read(file).end()).isEqualTo(History.End.TORN);
+    assertThat(History.read(file).facts()).isEqualTo(SampleFacts.all().subList(0, 5));
+    assertThat(History.read(file).end()).isEqualTo(HistoryEnd.TORN);
   }
 
   @Test
   void reportsUnfinishedHistoryAsOpen() throws IOException {
     Files.writeString(file, "{\"lifeboatHistory\":2}\n" + FactJson.toLine(killed(1)) + "\n");
 
-    assertThat(HistoryReader.read(file).end()).isEqualTo(History.End.OPEN);
+    assertThat(History.read(file).end()).isEqualTo(HistoryEnd.OPEN);
   }
 
   @Test
   void rejectsDamagedLineAndReportsPosition() throws IOException {
     damageLine(4);
 
-    assertThatThrownBy(() -> HistoryReader.read(file))
+    assertThatThrownBy(() -> History.read(file))
         .isInstanceOf(HistoryDamagedException.class)
         .hasMessageMatching("run\\.jsonl:4:\\d+: .*");
   }
@@ -221,10 +233,10 @@ class HistoryFileTest {
   @Test
   void readsUpToDamagedLine() throws IOException {
     damageLine(4);
-    History history = HistoryReader.readUpToDamage(file);
+    History history = History.readUpToDamage(file);
 
     assertThat(history.facts()).isEqualTo(SampleFacts.all().subList(0, 2));
-    assertThat(history.end()).isEqualTo(History.End.DAMAGED);
+    assertThat(history.end()).isEqualTo(HistoryEnd.DAMAGED);
     assertThat(history.damage()).hasValueSatisfying(d -> assertThat(d.line()).isEqualTo(4));
   }
 
@@ -233,7 +245,7 @@ class HistoryFileTest {
     String line = FactJson.toLine(killed(7)) + "\n";
     Files.writeString(file, "{\"lifeboatHistory\":2}\n" + line + line);
 
-    assertThatThrownBy(() -> HistoryReader.read(file))
+    assertThatThrownBy(() -> History.read(file))
         .hasMessage("run.jsonl:3:1: event 7 follows event 7");
   }
 
@@ -242,7 +254,7 @@ class HistoryFileTest {
     write(List.of(killed(1)), HistoryWriter.DEFAULT_MAX_BYTES, 10);
     Files.writeString(file, Files.readString(file) + FactJson.toLine(killed(2)) + "\n");
 
-    assertThatThrownBy(() -> HistoryReader.read(file))
+    assertThatThrownBy(() -> History.read(file))
         .hasMessage("run.jsonl:4:1: something follows the closing line");
   }
 
@@ -250,7 +262,8 @@ class HistoryFileTest {
   void rejectsUnknownVersionAndEmptyOrUnrelatedFiles() throws IOException {
     Files.writeString(file, "{\"lifeboatHistory\":3}\n");
     assertThatThrownBy(() -> HistoryReader.open(file))
-        .hasMessage("run.jsonl:1:1: version 3 of the format is not known here, only up to version 2");
+        .hasMessage(
+            "run.jsonl:1:1: version 3 of the format is not known here, only up to version 2");
 
     Files.writeString(file, "");
     assertThatThrownBy(() -> HistoryReader.open(file)).hasMessageContaining("this is empty");
@@ -265,7 +278,8 @@ class HistoryFileTest {
 
   @Test
   void failsFastOnUnwritableFile() {
-    assertThatThrownBy(() -> HistoryWriter.open(directory, 1_000)).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> HistoryWriter.open(directory, 1_000, UnaryOperator.identity()))
+        .isInstanceOf(IOException.class);
   }
 
   @Test
@@ -292,7 +306,7 @@ class HistoryFileTest {
       assertThat(writer.dropped()).isPositive();
     }
 
-    assertThat(HistoryReader.read(file).facts().getLast()).isEqualTo(killed(last));
+    assertThat(History.read(file).facts().getLast()).isEqualTo(killed(last));
   }
 
   @Test
@@ -319,7 +333,7 @@ class HistoryFileTest {
     String padded = FactJson.toLine(killed(1)) + " ".repeat(200_000);
     Files.writeString(file, "{\"lifeboatHistory\":2}\n" + padded + "\n" + " ".repeat(5_000_000));
 
-    History history = HistoryReader.readUpToDamage(file);
+    History history = History.readUpToDamage(file);
 
     assertThat(history.facts()).containsExactly(killed(1));
     assertThat(history.damage().orElseThrow().message()).contains("longer than any event");

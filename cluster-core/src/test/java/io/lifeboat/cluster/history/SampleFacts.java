@@ -26,6 +26,7 @@ import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkEffects;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.cluster.model.Member;
@@ -106,7 +107,12 @@ public final class SampleFacts {
                 200,
                 List.of(
                     new LinkTraffic(
-                        N1, N2, Map.of(MessageKind.HEARTBEAT, 2L, MessageKind.APPEND, 17L), 3))),
+                        N1,
+                        N2,
+                        Map.of(MessageKind.HEARTBEAT, 2L, MessageKind.APPEND, 17L),
+                        3,
+                        null,
+                        null))),
             new Fact.ClientOperations(1_000, 20, 25, 1, 2, 3, 4, 900, 4_000, 9_000),
             new Fact.WorkloadChanged(WorkloadSettings.DEFAULT),
             new Fact.NodeKilled(N1),
@@ -253,7 +259,7 @@ public final class SampleFacts {
   /** Links that do not do as they should, members that come and go, logs looked into. */
   private static void addBroken(List<Fact> facts) {
     LinkEffect slow =
-        LinkEffect.NONE.withDelay(200, 50, DelayShape.NORMAL).withLoss(12.5).withBandwidth(64_000);
+        LinkEffects.bandwidth(64_000).withDelay(200, 50, DelayShape.NORMAL).withLoss(12.5);
     LinkDisturbance disturbance =
         new LinkDisturbance("f2", Set.of(MessageKind.APPEND, MessageKind.VOTE), slow, false);
     InFlightMessage message =
@@ -318,7 +324,7 @@ public final class SampleFacts {
             new OperatorCommand.CompactLog(N1),
             new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)),
             new OperatorCommand.ClientWrite("k1", "värde \"1\" 值"),
-            new OperatorCommand.ClientRead("k1"),
+            new OperatorCommand.ClientRead("k1", null),
             new OperatorCommand.LocalRead(N2, "k1"),
             new NemesisCommand.KillNode(N1, 5_000),
             new NemesisCommand.FreezeNode(N1, 0),

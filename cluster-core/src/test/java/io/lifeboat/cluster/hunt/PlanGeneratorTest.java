@@ -2,6 +2,7 @@ package io.lifeboat.cluster.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.EngineKind;
@@ -45,7 +46,9 @@ class PlanGeneratorTest {
     }
 
     Set<String> expected = new HashSet<>(StepKinds.names());
-    Moves.LEFT_OUT.forEach(kind -> expected.remove(kind.word()));
+    // These came after the hunt's release. As moves, they would change its seeds' plans.
+    expected.remove(CommandKind.DELETE_OLD_LOAD.word());
+    expected.remove(CommandKind.ACTIVATE_POLICY.word());
     Faults.ALL.stream()
         .filter(fault -> fault.described().huntWeight() == 0)
         .forEach(fault -> expected.remove(fault.word()));

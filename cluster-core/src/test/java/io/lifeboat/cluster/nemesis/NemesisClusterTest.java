@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkEffects;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
@@ -84,10 +85,9 @@ class NemesisClusterTest {
     NodeId other = FactWatch.otherThan(leader, 5);
     Set<Link> both = LinkShapes.between(Set.of(leader), Set.of(other));
     LinkEffect bad =
-        LinkEffect.NONE
+        LinkEffects.duplicates(50)
             .withDelay(20, 10, DelayShape.NORMAL)
             .withLoss(20)
-            .withDuplicates(50)
             .withReordering(30, 20);
     must(new NemesisCommand.DisturbLinks(both, Set.of(), bad, 0));
     must(

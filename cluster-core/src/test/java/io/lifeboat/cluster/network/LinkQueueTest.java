@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkEffects;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -218,7 +219,7 @@ class LinkQueueTest {
 
   @Test
   void duplicatesRequestsButNotResponses() {
-    LinkFaultRule doubling = rule("f1", LinkEffect.NONE.withDuplicates(100));
+    LinkFaultRule doubling = rule("f1", LinkEffects.duplicates(100));
     send(MessageKind.CLIENT, false, doubling);
     send(MessageKind.CLIENT, true, doubling);
     assertThat(arrived).containsExactly(1, 1, 2);
@@ -238,7 +239,7 @@ class LinkQueueTest {
 
   @Test
   void bandwidthLimitSpacesOutMessages() {
-    LinkFaultRule narrow = rule("f1", LinkEffect.NONE.withBandwidth(10_000)); // 100 bytes: 10 ms
+    LinkFaultRule narrow = rule("f1", LinkEffects.bandwidth(10_000)); // 100 bytes: 10 ms
     long began = System.nanoTime();
     for (int i = 0; i < 10; i++) {
       send(narrow);
@@ -250,7 +251,7 @@ class LinkQueueTest {
 
   @Test
   void messageLostAtFullQueueTakesNoBandwidth() {
-    LinkFaultRule narrow = rule("f1", LinkEffect.NONE.withBandwidth(1_000)); // 100 bytes: 100 ms
+    LinkFaultRule narrow = rule("f1", LinkEffects.bandwidth(1_000)); // 100 bytes: 100 ms
     LinkFaultRule holding = new LinkFaultRule("f2", LINK, Set.of(), LinkEffect.NONE, true);
     for (int i = 0; i < LinkQueue.MESSAGES; i++) {
       send(holding);
@@ -343,7 +344,7 @@ class LinkQueueTest {
     assertThat(hold.impact().lost()).isEqualTo(1);
     LinkFaultRule votes =
         new LinkFaultRule("f2", LINK, Set.of(MessageKind.VOTE), LinkEffect.CUT, false);
-    LinkFaultRule seldom = rule("f3", LinkEffect.NONE.withDuplicates(0.000_001));
+    LinkFaultRule seldom = rule("f3", LinkEffects.duplicates(0.000_001));
     assertThat(send(hold, votes, seldom)).isFalse();
     assertThat(hold.impact().lost()).isEqualTo(2);
     assertThat(votes.impact().hasAny()).as("it touches votes only").isFalse();

@@ -77,7 +77,7 @@ class EveryCommandTest {
   private boolean give(Supplier<Command> command) {
     ClusterConfig config = run.cluster.config();
     Optional<Explanation> missing =
-        NotOffered.by(config.algorithm(), config.hosting().placement(), command.get());
+        NotOffered.by(config.engine(), config.hosting().placement(), command.get());
     missing.ifPresentOrElse(
         reason -> assertThat(run.outcome(command.get()).detail()).isEqualTo(reason.with()),
         () -> run.eventually(command));
@@ -118,7 +118,7 @@ class EveryCommandTest {
   }
 
   private void operate() {
-    give(() -> new OperatorCommand.ClientRead("k"));
+    give(() -> new OperatorCommand.ClientRead("k", null));
     give(() -> new OperatorCommand.LocalRead(run.follower(), "k"));
     give(() -> new OperatorCommand.InspectLog(run.leader(), 1, 5));
     give(() -> new OperatorCommand.ScrubNode(run.leader()));

@@ -17,7 +17,6 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
@@ -166,7 +165,9 @@ class QuorumRecoveryTest {
               + retried.stream()
                   .filter(key -> sent.get(retried.indexOf(key)) instanceof Outcome.Ok)
                   .filter(key ->
-                      run.outcome(new OperatorCommand.ClientRead(key)).detail().equals("no value"))
+                      run.outcome(new OperatorCommand.ClientRead(key, null))
+                          .detail()
+                          .equals("no value"))
                   .count();
       assertThat(recovered.lostWrites()).isEqualTo(lacking);
       assertThat(recovered.retired()).containsExactlyInAnyOrderElementsOf(others);
@@ -225,7 +226,8 @@ class QuorumRecoveryTest {
     assertThat(directory.resolve("n2")).doesNotExist();
     try (Driven run = new Driven(config)) {
       assertThat(running(run)).containsExactly(NodeId.of(4));
-      assertThat(run.outcome(new OperatorCommand.ClientRead("kept2")).detail()).contains("value");
+      assertThat(run.outcome(new OperatorCommand.ClientRead("kept2", null)).detail())
+          .contains("value");
     }
   }
 
@@ -251,7 +253,8 @@ class QuorumRecoveryTest {
     }
     try (Driven run = new Driven(config)) {
       assertThat(running(run)).containsExactly(N2);
-      assertThat(run.outcome(new OperatorCommand.ClientRead("kept0")).detail()).contains("value");
+      assertThat(run.outcome(new OperatorCommand.ClientRead("kept0", null)).detail())
+          .contains("value");
       assertThat(directory.resolve("before-recovery-2/n3/n3-1.log")).exists();
       run.ok(new OperatorCommand.AddNode(N1));
     }
@@ -322,7 +325,8 @@ class QuorumRecoveryTest {
       run.ok(new OperatorCommand.RestartNode(survivor, 0));
       run.served();
       run.eventually(OperatorCommand.CompareReplicas::new);
-      assertThat(run.outcome(new OperatorCommand.ClientRead("large39")).detail()).contains("xxx");
+      assertThat(run.outcome(new OperatorCommand.ClientRead("large39", null)).detail())
+          .contains("xxx");
       assertThat(run.facts.all(Fact.DamageFound.class)).isEmpty();
     }
   }
@@ -378,9 +382,9 @@ class QuorumRecoveryTest {
   void paxosAndHostsRefuseWithTheirReason() {
     Command recover = new OperatorCommand.RecoverQuorum(N1);
 
-    assertThat(NotOffered.by(Algorithm.PAXOS, Placement.THREADS, recover))
+    assertThat(NotOffered.by(EngineKind.PAXOS, Placement.THREADS, recover))
         .contains(Explanation.PAXOS_FIXED_MEMBERS);
-    assertThat(NotOffered.by(Algorithm.RAFT, Placement.HOSTS, recover))
+    assertThat(NotOffered.by(EngineKind.ATOMIX, Placement.HOSTS, recover))
         .contains(Explanation.FILES_ELSEWHERE);
   }
 

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.engine.ExternalEngine;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkEffects;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -76,7 +77,7 @@ class SlowTransferTest {
   @Test
   @Tag("integration")
   void paxosCopyOutlastsTheLimitOfOneRequest() {
-    repairOver(EngineKind.PAXOS, LinkEffect.NONE.withBandwidth(1_000_000));
+    repairOver(EngineKind.PAXOS, LinkEffects.bandwidth(1_000_000));
   }
 
   @Tag("slow")
@@ -86,7 +87,7 @@ class SlowTransferTest {
     if (Engine.of(engine) instanceof ExternalEngine external) {
       assumeTrue(external.unavailableReason().isEmpty());
     }
-    repairOver(engine, LinkEffect.NONE.withBandwidth(130_000));
+    repairOver(engine, LinkEffects.bandwidth(130_000));
   }
 
   @Tag("slow")
@@ -104,7 +105,7 @@ class SlowTransferTest {
       NodeId follower = run.follower();
       run.ok(new NemesisCommand.KillNode(follower, 0));
       new Import(run, 60_000).fill(BYTES);
-      disturb(run, follower, Set.of(), LinkEffect.NONE.withBandwidth(500_000));
+      disturb(run, follower, Set.of(), LinkEffects.bandwidth(500_000));
       long missed = run.commitIndex();
 
       run.ok(new OperatorCommand.StartNode(follower));

@@ -66,7 +66,7 @@ class ChangedMemoryClusterTest {
   @Test
   void newLeaderServesClientWhileCorruptLeaderServesNone() throws Exception {
     ask(new NemesisCommand.ChangeState(leader, "key", false));
-    assertThat(ask(new OperatorCommand.ClientRead("key")).detail()).startsWith("value (");
+    assertThat(ask(new OperatorCommand.ClientRead("key", null)).detail()).startsWith("value (");
     assertTold(leader);
     assertThat(watch.awaitLeaderAfter(termOf(leader)).node()).isNotEqualTo(leader);
     assertThat(ask(new OperatorCommand.LocalRead(leader, "other")))
@@ -106,7 +106,7 @@ class ChangedMemoryClusterTest {
     assertThat(ask(new OperatorCommand.LocalRead(follower, "key")))
         .isInstanceOf(Outcome.Fail.class);
     assertTold(follower);
-    assertThat(ask(new OperatorCommand.ClientRead("key")).detail()).startsWith("value (");
+    assertThat(ask(new OperatorCommand.ClientRead("key", null)).detail()).startsWith("value (");
     assertThat(ask(new OperatorCommand.BackUp())).isInstanceOf(Outcome.Ok.class);
   }
 
@@ -121,7 +121,7 @@ class ChangedMemoryClusterTest {
             Outcome.Fail.class, fail -> assertThat(fail.reason()).isEqualTo(FailReason.UNSAFE));
     assertTold(leader);
     for (String key : List.of("key", "other")) {
-      assertThat(ask(new OperatorCommand.ClientRead(key)).explanation())
+      assertThat(ask(new OperatorCommand.ClientRead(key, null)).explanation())
           .isEqualTo(Explanation.NO_SOUND_REPLICA.of());
     }
 
@@ -129,7 +129,8 @@ class ChangedMemoryClusterTest {
 
     Awaitility.await()
         .atMost(Duration.ofMinutes(1))
-        .until(() -> ask(new OperatorCommand.ClientRead("other")).detail().startsWith("sound ("));
+        .until(() ->
+            ask(new OperatorCommand.ClientRead("other", null)).detail().startsWith("sound ("));
   }
 
   private void assertTold(NodeId node) {

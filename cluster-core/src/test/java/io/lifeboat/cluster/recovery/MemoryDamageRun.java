@@ -239,7 +239,9 @@ final class MemoryDamageRun {
     long wrong = 0;
     for (int i = 0; i < READS; i++) {
       for (Command read :
-          List.of(new OperatorCommand.LocalRead(node, key), new OperatorCommand.ClientRead(key))) {
+          List.of(
+              new OperatorCommand.LocalRead(node, key),
+              new OperatorCommand.ClientRead(key, null))) {
         Outcome answer =
             cluster.submit(read).outcome().toCompletableFuture().get(60, TimeUnit.SECONDS);
         wrong += answer instanceof Outcome.Ok && answer.detail().contains(WRONG) ? 1 : 0;

@@ -97,7 +97,7 @@ class DegradationClusterTest {
                   assertThat(fail.detail())
                       .as("refused at the gateway, not after a wait")
                       .contains(Explanation.BECAUSE_OF_QUORUM.with()));
-      assertThat(outcome(cluster, new OperatorCommand.ClientRead("greeting")).detail())
+      assertThat(outcome(cluster, new OperatorCommand.ClientRead("greeting", null)).detail())
           .startsWith("hello")
           .contains("may be behind");
 

@@ -132,7 +132,7 @@ class EmbeddedClusterTest {
           .isInstanceOfSatisfying(
               Outcome.Fail.class,
               fail -> assertThat(fail.detail()).contains("at most 65472 bytes"));
-      assertThat(outcome(cluster, new OperatorCommand.ClientRead("k")).detail())
+      assertThat(outcome(cluster, new OperatorCommand.ClientRead("k", null)).detail())
           .startsWith(largest)
           .doesNotContain("xy");
     }
@@ -157,7 +157,7 @@ class EmbeddedClusterTest {
                 assertThat(fail.reason()).isEqualTo(FailReason.READ_ONLY);
                 assertThat(fail.detail()).contains("an operator turned a switch");
               });
-      assertThat(outcome(cluster, new OperatorCommand.ClientRead("greeting")).detail())
+      assertThat(outcome(cluster, new OperatorCommand.ClientRead("greeting", null)).detail())
           .startsWith("hello");
       ask(cluster, readOnly(SwitchPosition.AUTO));
       ask(cluster, new OperatorCommand.ClientWrite("greeting", "again"));
@@ -209,7 +209,8 @@ class EmbeddedClusterTest {
       FactWatch watch = new FactWatch(again);
       again.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
       assertThat(watch.awaitLeaderAfter(0).term()).isGreaterThan(1);
-      assertThat(outcome(again, new OperatorCommand.ClientRead("kept")).detail()).startsWith("yes");
+      assertThat(outcome(again, new OperatorCommand.ClientRead("kept", null)).detail())
+          .startsWith("yes");
     }
     assertThat(Files.isDirectory(data.resolve("n1"))).isTrue();
     try (var histories = Files.list(data.resolve("history"))) {

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkEffects;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -113,6 +114,10 @@ class LinearizableReadsTest {
         links(nodes, link -> true), Set.of(MessageKind.APPEND), late(80), 0);
   }
 
+  private static LinkEffect unreliable(int ms) {
+    return LinkEffects.duplicates(20).withDelay(ms, ms / 2, DelayShape.UNIFORM).withLoss(5);
+  }
+
   private static LinkEffect late(int ms) {
     return LinkEffect.NONE.withDelay(ms, ms / 2, DelayShape.UNIFORM);
   }
@@ -141,7 +146,7 @@ class LinearizableReadsTest {
           new NemesisCommand.DisturbLinks(
               links(nodes, link -> true),
               Set.of(),
-              late(20 + random.nextInt(100)).withDuplicates(20).withLoss(5),
+              unreliable(20 + random.nextInt(100)),
               durationMs);
       default -> new OperatorCommand.TransferLeadership(node);
     };

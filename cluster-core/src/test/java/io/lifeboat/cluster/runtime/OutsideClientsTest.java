@@ -281,7 +281,7 @@ class OutsideClientsTest {
       assertThat(serve(new Get(longest, NORMAL)).value()).isEqualTo(value);
       serve(new Delete(longest, NORMAL));
       serve(new PutIfAbsent(longest, value, NORMAL));
-      assertThat(ReadAnswer.of(outcomeOf(new OperatorCommand.ClientRead(longest))).value())
+      assertThat(ReadAnswer.of(outcomeOf(new OperatorCommand.ClientRead(longest, null))).value())
           .isEqualTo(value);
     }
 
@@ -296,7 +296,7 @@ class OutsideClientsTest {
     assertRefusedEverywhere("k", "\uDEDFv", Explanation.NOT_UNICODE.of());
     for (Command read :
         List.of(
-            new OperatorCommand.ClientRead(longest + "k"),
+            new OperatorCommand.ClientRead(longest + "k", null),
             new OperatorCommand.LocalRead(NodeId.of(1), longest + "k"))) {
       assertThat(outcomeOf(read)).as("1.1.0 could store such a key").isInstanceOf(Outcome.Ok.class);
     }

@@ -192,7 +192,7 @@ class StateClusterTest {
       Fact.ReplicasAgree agree = watch.await(Fact.ReplicasAgree.class, f -> true);
       assertThat(agree.digest()).isEqualTo(digest);
       assertThat(agree.nodes()).hasSize(3);
-      assertThat(ask(fresh, new OperatorCommand.ClientRead("k2")).detail())
+      assertThat(ask(fresh, new OperatorCommand.ClientRead("k2", null)).detail())
           .as("of the majority, not of the replica that was changed")
           .startsWith("value of k2 (");
       assertThat(watch.all(Fact.ClientTally.class))
@@ -204,9 +204,9 @@ class StateClusterTest {
       write(fresh, "after", "the backup");
       assertThat(ask(fresh, new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP)))
           .isInstanceOf(Outcome.Ok.class);
-      assertThat(ask(fresh, new OperatorCommand.ClientRead("k5")).detail())
+      assertThat(ask(fresh, new OperatorCommand.ClientRead("k5", null)).detail())
           .startsWith("value of k5 (");
-      assertThat(ask(fresh, new OperatorCommand.ClientRead("after")).detail())
+      assertThat(ask(fresh, new OperatorCommand.ClientRead("after", null)).detail())
           .isEqualTo("no value");
       assertThat(watch.all(Fact.BackupWritten.class).getLast().backup().keys())
           .as("what was replaced")
@@ -216,7 +216,7 @@ class StateClusterTest {
       ask(fresh, new OperatorCommand.BackUp());
       assertThat(ask(fresh, new OperatorCommand.RestoreBackup(replaced, true)))
           .isInstanceOf(Outcome.Ok.class);
-      assertThat(ask(fresh, new OperatorCommand.ClientRead("after")).detail())
+      assertThat(ask(fresh, new OperatorCommand.ClientRead("after", null)).detail())
           .startsWith("the backup (");
       assertThat(watch.all(Fact.BackupRestored.class))
           .extracting(Fact.BackupRestored::undoneWrites)

@@ -108,7 +108,7 @@ class StoredSettingsClusterTest {
           .untilAsserted(() ->
               assertThat(
                       cluster
-                          .submit(new OperatorCommand.ClientRead("price"))
+                          .submit(new OperatorCommand.ClientRead("price", null))
                           .outcome()
                           .toCompletableFuture()
                           .join()

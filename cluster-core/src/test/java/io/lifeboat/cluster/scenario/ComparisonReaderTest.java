@@ -71,7 +71,10 @@ class ComparisonReaderTest {
                 ? new ClientSummary(
                     new ReadAudit(50, 3, 0, 7),
                     List.of(new PriorityFigures(RequestPriority.NORMAL, 0, 90, 1_200)))
-                : null),
+                : null,
+            null,
+            null,
+            null),
         List.of(MOMENT, new ServiceMoment(500, 250, 0, 0, 0)),
         null,
         null,

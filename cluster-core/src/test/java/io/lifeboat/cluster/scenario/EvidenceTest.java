@@ -30,9 +30,9 @@ class EvidenceTest {
 
   @Test
   void findingsNameOnlyWhatWasFound() {
-    assertThat(WriteEvidence.ofFindings(new WriteAudit(4, 0, 1, 0, 0, List.of())))
+    assertThat(WriteEvidence.ofFindings(new WriteAudit(4, 0, 1, 0, 0, 0, 0, List.of())))
         .isEqualTo("The cluster lost 1 of 4 acknowledged writes.");
-    assertThat(WriteEvidence.ofFindings(new WriteAudit(4, 0, 0, 1, 1, List.of())))
+    assertThat(WriteEvidence.ofFindings(new WriteAudit(4, 0, 0, 1, 1, 0, 0, List.of())))
         .isEqualTo("1 write took effect more than once. 1 key could not be read in time.");
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.Placement;
 import java.util.ArrayList;
@@ -45,9 +46,9 @@ class PaxosScenarioTest {
         Campaign.scenario("{\"atMs\": 0, \"do\": \"remove-node\", \"target\": \"n1\"}")
             .steps()
             .getFirst();
-    assertThat(step.notOfferedBy(Algorithm.PAXOS, Placement.THREADS))
+    assertThat(step.notOfferedBy(EngineKind.PAXOS, Placement.THREADS))
         .contains(Explanation.PAXOS_FIXED_MEMBERS);
-    assertThat(step.notOfferedBy(Algorithm.RAFT, Placement.THREADS)).isEmpty();
+    assertThat(step.notOfferedBy(EngineKind.ATOMIX, Placement.THREADS)).isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.SafetyProperty;
@@ -11,6 +12,7 @@ import io.lifeboat.cluster.checker.linearizability.CheckLimits;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityChecker;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityFacts;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
+import io.lifeboat.cluster.checker.linearizability.StartingValue;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -87,7 +89,9 @@ class PlantedFaultsTest {
 
   private static Stream<Planted> symptomFaults() {
     RunEvidence calm =
-        SymptomChecksTest.evidence(new Symptoms(0, 0, new AlarmWatch.Seen(Set.of(), Set.of())), 0);
+        SymptomChecksTest.evidence(
+            new Symptoms(0, 0, new AlarmWatch.Seen(Set.of(), Set.of()), ServiceAccount.EMPTY, 0),
+            0);
     RunEvidence outage = SymptomChecksTest.evidence(ClientChecksTest.RUN, 0);
     RequestSelection all = new RequestSelection(null, 0, null);
     return Stream.of(
@@ -203,7 +207,7 @@ class PlantedFaultsTest {
 
   private static Planted operations(String fault, ClientOperation... history) {
     LinearizabilityResult result =
-        LinearizabilityChecker.check(List.of(history), CheckLimits.STANDARD);
+        LinearizabilityChecker.check(List.of(history), CheckLimits.STANDARD, StartingValue.ABSENT);
     Fact.OperationsJudged judged = LinearizabilityFacts.asFact(result, 0, false, 10);
     assertThat(LinearizabilityFacts.conflict(judged).orElseThrow()).isEqualTo(result.conflict());
     return new Planted(fault, new Check.Linearizable().evaluate(run(null, judged, List.of())));
@@ -286,7 +290,11 @@ class PlantedFaultsTest {
         run.factsMissing(),
         run.clientHistory(),
         run.clientHistoryMissing(),
-        threadsLateMs);
+        threadsLateMs,
+        List.of(),
+        false,
+        List.of(),
+        null);
   }
 
   /** A period in which ten requests of each kind were left to time out. */

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.history.History;
-import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,8 @@ class RealClusterScenarioTest {
             """);
     Path file = directory.resolve("history.jsonl");
     ScenarioReport report;
-    try (HistoryWriter history = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES)) {
+    try (HistoryWriter history =
+        HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES, UnaryOperator.identity())) {
       report =
           new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT).run(scenario, 42, history);
     }
@@ -55,7 +56,7 @@ class RealClusterScenarioTest {
     assertThat(report.failovers().getFirst().firstClientSuccessMs()).isNotNull();
     assertThat(report.operations().acknowledged()).isPositive();
 
-    History recorded = HistoryReader.read(file);
+    History recorded = History.read(file);
     assertThat(recorded.isComplete()).isTrue();
     assertThat(recorded.facts()).isNotEmpty();
   }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class RecoversCheckTest {
   private static final RunLimits LIMITS =
-      new RunLimits(20_000, 20_000, 300, 20_000, 0, 0, 300, 1_000);
+      new RunLimits(20_000, 20_000, 300, 20_000, 0, 0, 300, 1_000, 0);
   private static final String KILL_LEADER =
       "{\"atMs\": 0, \"do\": \"kill\", \"target\": \"leader\"}";
   private static final int PATIENT_MS = 60_000;

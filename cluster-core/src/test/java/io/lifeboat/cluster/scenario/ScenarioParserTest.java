@@ -204,6 +204,6 @@ class ScenarioParserTest {
         .containsExactly(
             new OperatorCommand.ClientWrite("k", "v", RequestPriority.CRITICAL),
             new OperatorCommand.ClientRead("k", RequestPriority.BATCH),
-            new OperatorCommand.ClientRead("k"));
+            new OperatorCommand.ClientRead("k", null));
   }
 }

@@ -34,11 +34,11 @@ import tools.jackson.databind.json.JsonMapper;
 
 @Timeout(300)
 class ScenarioRunnerTest {
-  private static final RunLimits SHORT = new RunLimits(300, 300, 300, 300, 100, 0, 300, 1_000);
+  private static final RunLimits SHORT = new RunLimits(300, 300, 300, 300, 100, 0, 300, 1_000, 0);
 
   /** For what must not be given up on a slow machine. */
   private static final RunLimits PATIENT =
-      new RunLimits(20_000, 20_000, 20_000, 20_000, 100, 0, 300, 1_000);
+      new RunLimits(20_000, 20_000, 20_000, 20_000, 100, 0, 300, 1_000, 0);
 
   private static final String KILL_LEADER =
       "{\"atMs\": 20, \"do\": \"kill\", \"target\": \"leader\"}";
@@ -212,18 +212,20 @@ class ScenarioRunnerTest {
   @Test
   void lostAndDuplicateWritesFailCheck() throws Exception {
     ScenarioReport lost =
-        run(c -> c.audit = audit(new WriteAudit(40, 2, 3, 0, 1, List.of("k1: …"))));
+        run(c -> c.audit = audit(new WriteAudit(40, 2, 3, 0, 1, 0, 0, List.of("k1: …"))));
     assertThat(verdict(lost, "acknowledged-writes-readable")).isEqualTo(Verdict.BROKEN);
     assertThat(lost.operations().lostAcknowledged()).isEqualTo(3);
     assertThat(lost.verdict()).isEqualTo(Verdict.BROKEN);
 
-    ScenarioReport doubled = run(c -> c.audit = audit(new WriteAudit(40, 2, 0, 1, 0, List.of())));
+    ScenarioReport doubled =
+        run(c -> c.audit = audit(new WriteAudit(40, 2, 0, 1, 0, 0, 0, List.of())));
     assertThat(verdict(doubled, "acknowledged-writes-readable")).isEqualTo(Verdict.BROKEN);
   }
 
   @Test
   void unreadableKeysAreInconclusive() throws Exception {
-    ScenarioReport report = run(c -> c.audit = audit(new WriteAudit(40, 2, 0, 0, 5, List.of())));
+    ScenarioReport report =
+        run(c -> c.audit = audit(new WriteAudit(40, 2, 0, 0, 5, 0, 0, List.of())));
 
     assertThat(verdict(report, "acknowledged-writes-readable")).isEqualTo(Verdict.NOT_KNOWN);
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_KNOWN);

@@ -39,7 +39,7 @@ class ScriptedCluster implements AuditedCluster {
   Function<NodeId, String> digests = node -> "0000000000000001";
   List<Fact> comparison = List.of();
   CompletionStage<WriteAudit> audit =
-      CompletableFuture.completedFuture(new WriteAudit(40, 2, 0, 0, 0, List.of()));
+      CompletableFuture.completedFuture(new WriteAudit(40, 2, 0, 0, 0, 0, 0, List.of()));
   volatile boolean closed;
 
   private final ClusterConfig config;

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.LeaderlessService;
 import io.lifeboat.cluster.checker.OperationCounter;
@@ -56,7 +57,9 @@ class SymptomChecksTest {
     String check =
         "{\"name\": \"leader-changes\", \"atLeast\": 3, \"atMost\": 5, \"quietLastMs\": 5000}";
 
-    assertThat(verdict(check, new Symptoms(elections, quietMs, null), lateMs)).isEqualTo(expected);
+    assertThat(
+            verdict(check, new Symptoms(elections, quietMs, null, ServiceAccount.EMPTY, 0), lateMs))
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest
@@ -71,7 +74,9 @@ class SymptomChecksTest {
     String check =
         "{\"name\": \"alarm-raised\", \"alarms\": [\"No Leader\"], \"cleared\": %s}"
             .formatted(cleared);
-    Symptoms seen = new Symptoms(0, 0, new AlarmWatch.Seen(Set.of(raised), Set.of(active)));
+    Symptoms seen =
+        new Symptoms(
+            0, 0, new AlarmWatch.Seen(Set.of(raised), Set.of(active)), ServiceAccount.EMPTY, 0);
 
     assertThat(verdict(check, seen, 0)).isEqualTo(expected);
   }
@@ -80,6 +85,7 @@ class SymptomChecksTest {
   void unwatchedAlarmsAreNotKnown() throws BadScenarioException {
     String check = "{\"name\": \"alarm-raised\", \"alarms\": [\"no-leader\"]}";
 
-    assertThat(verdict(check, new Symptoms(0, 0, null), 0)).isEqualTo(Verdict.NOT_KNOWN);
+    assertThat(verdict(check, new Symptoms(0, 0, null, ServiceAccount.EMPTY, 0), 0))
+        .isEqualTo(Verdict.NOT_KNOWN);
   }
 }

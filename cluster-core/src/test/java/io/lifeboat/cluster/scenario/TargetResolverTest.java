@@ -138,11 +138,11 @@ class TargetResolverTest {
 
   private List<NodeId> choices(long seed) {
     TargetResolver seeded = new TargetResolver(picture, new Random(seed));
-    return seeded.resolve(target(ByRole.MINORITY, ByRole.RANDOM));
+    return seeded.resolve(target(ByRole.MINORITY, ByRole.RANDOM), Set.of());
   }
 
   private List<NodeId> resolve(Target.Selector... selectors) {
-    return resolver.resolve(target(selectors));
+    return resolver.resolve(target(selectors), Set.of());
   }
 
   private static Target target(Target.Selector... selectors) {

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.DueRequests;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -34,7 +35,8 @@ import org.junit.jupiter.api.Timeout;
 /** Steps that wait for events, and steps that never run. */
 @Timeout(300)
 class WaitingStepsTest {
-  private static final RunLimits LIMITS = new RunLimits(20_000, 20_000, 300, 300, 0, 0, 300, 1_000);
+  private static final RunLimits LIMITS =
+      new RunLimits(20_000, 20_000, 300, 300, 0, 0, 300, 1_000, 0);
   private static final NodeId N2 = NodeId.of(2);
   private static final NodeId N3 = NodeId.of(3);
 
@@ -298,8 +300,8 @@ class WaitingStepsTest {
             .steps()
             .getFirst();
 
-    assertThat(step.notOfferedBy(Algorithm.PAXOS, Placement.THREADS)).isPresent();
-    assertThat(step.notOfferedBy(Algorithm.RAFT, Placement.THREADS)).isEmpty();
+    assertThat(step.notOfferedBy(EngineKind.PAXOS, Placement.THREADS)).isPresent();
+    assertThat(step.notOfferedBy(EngineKind.ATOMIX, Placement.THREADS)).isEmpty();
   }
 
   @Test

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param trainees how many gave it
  * @param of how many have started the drill
  */
-public record WrongAnswer(MalfunctionKind kind, int trainees, int of) {
+record WrongAnswer(MalfunctionKind kind, int trainees, int of) {
 
   /** The diagnosis that misled the most trainees; empty if none was wrong. */
   public static Optional<WrongAnswer> mostCommon(List<ClassRow> rows, Drill drill) {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Stores the versions of policies. */
-public final class PolicyHistoryStore {
+final class PolicyHistoryStore {
   /** Fifty texts of 16 KiB, with space for the JSON syntax. */
   private static final int MAX_BYTES = 4 * 1024 * 1024;
 

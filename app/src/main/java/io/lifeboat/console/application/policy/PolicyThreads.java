@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  * @param nanoTime the clock
  * @param timer runs a task on the window's thread after some milliseconds
  */
-public record PolicyThreads(
+record PolicyThreads(
     Executor background,
     Executor uiThread,
     LongSupplier nanoTime,

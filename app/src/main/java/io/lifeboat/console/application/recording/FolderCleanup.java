@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.recording;
 
-import io.lifeboat.cluster.history.History;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.console.application.text.RecordingMsg;
@@ -102,7 +102,7 @@ final class FolderCleanup {
       return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
           && Files.size(file) <= HistoryWriter.DEFAULT_MAX_BYTES
           && !Gzip.isCompressed(file)
-          && recordings.summary(file).end() != History.End.DAMAGED;
+          && recordings.summary(file).end() != HistoryEnd.DAMAGED;
     } catch (IOException e) {
       log.debug("{} cannot be read", file.getFileName(), e);
       return false;
@@ -155,7 +155,7 @@ final class FolderCleanup {
       RecordingSummary old = recordings.summary(file, useStored);
       return !old.hasNotes()
           && old.drill() == null
-          && old.end() != History.End.DAMAGED
+          && old.end() != HistoryEnd.DAMAGED
           && !old.mayBeInProgress();
     } catch (IOException e) {
       // An unreadable file may be valuable.

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.recording;
 
-import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.text.BilingualText;
@@ -24,7 +24,7 @@ record RecordingContent(
     boolean hasNotes,
     @Nullable BilingualText drill,
     String trainees,
-    History.End end,
+    HistoryEnd end,
     boolean shortOfSpace,
     @Nullable Damage damage) {
 

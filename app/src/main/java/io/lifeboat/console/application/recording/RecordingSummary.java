@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.recording;
 
-import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.RecordingMsg;
 import io.lifeboat.console.application.text.Text;
@@ -45,7 +45,7 @@ public record RecordingSummary(
     boolean hasNotes,
     @Nullable BilingualText drill,
     String trainees,
-    History.End end,
+    HistoryEnd end,
     boolean shortOfSpace,
     @Nullable Damage damage,
     boolean fresh) {
@@ -81,7 +81,7 @@ public record RecordingSummary(
 
   /** Whether its run is probably still in progress. */
   public boolean mayBeInProgress() {
-    return end != History.End.CLOSED && end != History.End.DAMAGED && fresh;
+    return end != HistoryEnd.CLOSED && end != HistoryEnd.DAMAGED && fresh;
   }
 
   public boolean awaitsFirstFact() {

@@ -4,9 +4,9 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.BeginDrill;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryTape;
@@ -58,7 +58,7 @@ public final class SummaryReader {
   private boolean drillEnded;
   private Attendance attendance = Attendance.NONE;
   private boolean shortOfSpace;
-  private History.End end = History.End.OPEN;
+  private HistoryEnd end = HistoryEnd.OPEN;
 
   private SummaryReader() {}
 
@@ -72,10 +72,10 @@ public final class SummaryReader {
       skim.readAll(tape);
     } catch (HistoryDamagedException e) {
       damage = e.damage();
-      skim.end = History.End.DAMAGED;
+      skim.end = HistoryEnd.DAMAGED;
     } catch (ExplainedIOException e) {
       damage = new Damage(1, 1, e.phrase());
-      skim.end = History.End.DAMAGED;
+      skim.end = HistoryEnd.DAMAGED;
     }
     return new RecordingContent(
         startedAt,
@@ -118,8 +118,8 @@ public final class SummaryReader {
   private void readAll(HistoryTape tape) throws IOException {
     boolean torn =
         tape.readThrough((bytes, from, to, line) -> readLine(tape, bytes, from, to, line));
-    if (torn && end == History.End.OPEN) {
-      end = History.End.TORN;
+    if (torn && end == HistoryEnd.OPEN) {
+      end = HistoryEnd.TORN;
     }
   }
 
@@ -139,7 +139,7 @@ public final class SummaryReader {
         count(read.fact());
       }
       case HistoryLine.OfNote said -> {
-        end = said.note().note() == HistoryNote.Kind.CLOSED ? History.End.CLOSED : end;
+        end = said.note().note() == HistoryNote.Kind.CLOSED ? HistoryEnd.CLOSED : end;
         shortOfSpace |= said.note().note().isLackOfSpace();
       }
     }

@@ -4,7 +4,7 @@ import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
 
 /** A file that was not scored, or whose score is not final. */
-public record FileProblem(String file, Kind kind, Text text) {
+record FileProblem(String file, Kind kind, Text text) {
   /** The kinds of problems. Only a duplicate leaves the table complete. */
   public enum Kind {
     NOT_SCORED,

@@ -1,6 +1,6 @@
 package io.lifeboat.console.application.results;
 
-import io.lifeboat.cluster.history.History;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.recording.Recordings;
@@ -111,7 +111,7 @@ public record RecordedDebriefs(Recordings recordings) implements DebriefArchive 
     try (var _ = recordings.lock(file)) {
       if (!SummaryReader.hasDrill(file)) {
         // The user's own cluster may have had the same seed, but then its recording is complete.
-        return candidate.hasSeed() && recordings.summary(file).end() != History.End.CLOSED
+        return candidate.hasSeed() && recordings.summary(file).end() != HistoryEnd.CLOSED
             ? damaged
             : Optional.empty();
       }

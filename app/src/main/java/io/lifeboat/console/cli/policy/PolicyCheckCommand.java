@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
       "3:${cli.exit-policy-not-known}"
     },
     footer = "${cli.policy-check-footer}")
-public final class PolicyCheckCommand extends BaseCommand {
+final class PolicyCheckCommand extends BaseCommand {
   @Parameters(paramLabel = "FILE", description = "${cli.parameter-policy}")
   private String fileArgument = "";
 

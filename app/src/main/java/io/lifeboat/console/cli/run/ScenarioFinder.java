@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds scenarios: first in the file system, then among those that come with Lifeboat. */
-public final class ScenarioFinder {
+final class ScenarioFinder {
   private ScenarioFinder() {}
 
   /** The file of this name, or else the scenario or the incident that comes with Lifeboat. */

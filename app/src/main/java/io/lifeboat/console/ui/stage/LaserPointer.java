@@ -11,7 +11,7 @@ import javafx.scene.layout.Pane;
 import javafx.scene.shape.Circle;
 
 /** A dot with a short tail in place of the mouse pointer, for an audience to follow. */
-public final class LaserPointer extends Pane {
+final class LaserPointer extends Pane {
   private static final int TAIL = 7;
   private static final double RADIUS = 9;
 

@@ -194,7 +194,7 @@ class CommandPreviewTest {
             little,
             LinkEffect.NONE.withLoss(50),
             LinkEffect.NONE.withLoss(5),
-            LinkEffect.NONE.withDuplicates(20).withReordering(10, 80).withBandwidth(64_000),
+            new LinkEffect(false, 0, 0, DelayShape.UNIFORM, 0, 20, 10, 80, 64_000),
             LinkEffect.CUT)) {
       cases.add(
           of(
@@ -304,7 +304,7 @@ class CommandPreviewTest {
             Facts.healthy(3),
             new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false))),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.ClientWrite("k", "v")),
-        of("n1 leads 3", Facts.healthy(3), new OperatorCommand.ClientRead("k")),
+        of("n1 leads 3", Facts.healthy(3), new OperatorCommand.ClientRead("k", null)),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.LocalRead(N2, "k")),
         of(
             "n1 leads 3",

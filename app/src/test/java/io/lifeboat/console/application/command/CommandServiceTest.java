@@ -192,7 +192,7 @@ class CommandServiceTest {
             "This setting is already active."),
         Arguments.of(
             new Facts(),
-            new ClientRead("k"),
+            new ClientRead("k", null),
             FailReason.WRONG_STATE,
             "The cluster is not running."),
         Arguments.of(

@@ -34,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,7 +69,7 @@ class EtcdRefusalsTest {
     store = ConsoleStore.of(cluster);
     Path kept = Files.createDirectories(Path.of("target", "failed-histories"));
     history = Files.createTempFile(kept, "etcd-refusals-", ".lifeboat");
-    writer = HistoryWriter.open(history, Long.MAX_VALUE);
+    writer = HistoryWriter.open(history, Long.MAX_VALUE, UnaryOperator.identity());
     cluster.subscribe(writer);
     cluster.start().toCompletableFuture().join();
     awaitState(state -> state.service().status() == ServiceStatus.UP);

@@ -156,7 +156,7 @@ class EtcdRequestsTest {
   @Test
   void modelAnswersGetQuotedFlagsForTls() {
     List<String> calls =
-        BuiltInDrills.WITH_ETCD.stream()
+        BuiltInDrills.Chapter.IN_TERMINAL.drills().stream()
             .flatMap(name -> BuiltInDrills.load(name).solution().stream())
             .filter(line -> line.matches("(curl|etcdctl) .*"))
             .toList();

@@ -92,7 +92,8 @@ enum Entrance {
 
     @Override
     @Nullable Answer tryGet(Console console, String key) {
-      ReadAnswer answer = ReadAnswer.of(console.outcomeOf(new OperatorCommand.ClientRead(key)));
+      ReadAnswer answer =
+          ReadAnswer.of(console.outcomeOf(new OperatorCommand.ClientRead(key, null)));
       return answer == null ? null : new Answer(answer.value());
     }
   };

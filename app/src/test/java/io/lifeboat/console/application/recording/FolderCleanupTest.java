@@ -3,9 +3,9 @@ package io.lifeboat.console.application.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.lifeboat.cluster.history.History;
-import io.lifeboat.cluster.history.HistoryReader;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.text.Gzip;
+import io.lifeboat.console.History;
 import io.lifeboat.console.application.FakeCluster;
 import io.lifeboat.console.application.recording.RecordingCompressor.Step;
 import io.lifeboat.console.application.recording.replay.RecordedRuns;
@@ -58,7 +58,7 @@ class FolderCleanupTest {
     assertThat(contentOf(oldest)).isEqualTo(content);
     assertThat(Files.getLastModifiedTime(oldest).toMillis()).isEqualTo(modified.toMillis());
     assertThat(small.summary(oldest).title()).isEqualTo("Kept");
-    assertThat(small.summary(oldest).end()).isEqualTo(History.End.CLOSED);
+    assertThat(small.summary(oldest).end()).isEqualTo(HistoryEnd.CLOSED);
     assertThat(small.deleted()).isEmpty();
   }
 
@@ -180,7 +180,7 @@ class FolderCleanupTest {
       cluster.tell(Facts.healthy(3).records());
     }
 
-    assertThat(HistoryReader.read(file).facts()).isEqualTo(Facts.healthy(3).records());
+    assertThat(History.read(file).facts()).isEqualTo(Facts.healthy(3).records());
     assertThat(RecordingLocks.isInUse(file)).isFalse();
   }
 

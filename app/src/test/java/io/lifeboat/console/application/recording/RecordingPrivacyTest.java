@@ -8,13 +8,13 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
-import io.lifeboat.cluster.history.History;
-import io.lifeboat.cluster.history.HistoryReader;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.History;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import java.net.InetAddress;
@@ -59,8 +59,8 @@ class RecordingPrivacyTest {
       }
     }
 
-    History history = HistoryReader.read(file);
-    assertThat(history.end()).isEqualTo(History.End.CLOSED);
+    History history = History.read(file);
+    assertThat(history.end()).isEqualTo(HistoryEnd.CLOSED);
     assertThat(history.facts()).hasSizeGreaterThan(100);
     String text = Files.readString(file).toLowerCase(Locale.ROOT);
     for (String secret : secrets()) {

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.history.History;
-import io.lifeboat.cluster.history.HistoryReader;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.cluster.text.Redaction;
+import io.lifeboat.console.History;
 import io.lifeboat.console.application.FakeCluster;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
 import io.lifeboat.console.application.state.Facts;
@@ -62,7 +62,7 @@ class RecordingsTest {
 
     RecordingSummary summary = recordings.list().getFirst();
     assertThat(summary.file()).isEqualTo(file);
-    assertThat(summary.end()).isEqualTo(History.End.CLOSED);
+    assertThat(summary.end()).isEqualTo(HistoryEnd.CLOSED);
     assertThat(summary.facts()).isEqualTo(run().records().size());
     assertThat(summary.lengthMicros()).isEqualTo(run().records().getLast().atMicros());
     assertThat(summary.nodes()).isEqualTo(3);
@@ -72,7 +72,7 @@ class RecordingsTest {
     assertThat(summary.bookmarks()).isEqualTo(1);
     assertThat(summary.bytes()).isEqualTo(Files.size(file));
     assertThat(summary.startedAt()).isNotNull();
-    assertThat(HistoryReader.read(file).facts()).isEqualTo(run().records());
+    assertThat(History.read(file).facts()).isEqualTo(run().records());
   }
 
   @Test
@@ -92,7 +92,7 @@ class RecordingsTest {
     Files.writeString(file, String.join("\n", lines.subList(0, 8)) + "\n{\"sequence\":8,\"at");
 
     RecordingSummary summary = recordings.summary(file);
-    assertThat(summary.end()).isEqualTo(History.End.TORN);
+    assertThat(summary.end()).isEqualTo(HistoryEnd.TORN);
     assertThat(summary.facts()).isEqualTo(7);
     assertThat(summary.mayBeInProgress()).isTrue();
 
@@ -110,7 +110,7 @@ class RecordingsTest {
     Files.writeString(foreign, "Dear Sir or Madam\n");
 
     RecordingSummary damaged = recordings.summary(file);
-    assertThat(damaged.end()).isEqualTo(History.End.DAMAGED);
+    assertThat(damaged.end()).isEqualTo(HistoryEnd.DAMAGED);
     assertThat(damaged.damage().line()).isEqualTo(5);
     assertThat(damaged.facts()).isEqualTo(3);
     assertThat(recordings.summary(foreign).damage().line()).isEqualTo(1);

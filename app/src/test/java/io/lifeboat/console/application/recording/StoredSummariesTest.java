@@ -3,7 +3,7 @@ package io.lifeboat.console.application.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.lifeboat.cluster.history.History;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
 import io.lifeboat.console.application.recording.replay.RecordedRuns;
@@ -62,7 +62,7 @@ class StoredSummariesTest {
     store(content);
 
     assertThat(recordings().list()).isEqualTo(intact);
-    assertThat(SummaryReader.read(file).end()).isEqualTo(History.End.DAMAGED);
+    assertThat(SummaryReader.read(file).end()).isEqualTo(HistoryEnd.DAMAGED);
   }
 
   @Test
@@ -132,7 +132,7 @@ class StoredSummariesTest {
     damageKeepingSizeAndDate();
     cleanUp(file);
 
-    assertThat(recordings().summary(file).end()).isEqualTo(History.End.DAMAGED);
+    assertThat(recordings().summary(file).end()).isEqualTo(HistoryEnd.DAMAGED);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.MessageKind;
@@ -113,7 +114,7 @@ class StuckNodesTest {
                         new LinkDisturbance(
                             "f2",
                             Set.of(MessageKind.INSTALL),
-                            LinkEffect.NONE.withBandwidth(50_000),
+                            new LinkEffect(false, 0, 0, DelayShape.UNIFORM, 0, 0, 0, 0, 50_000),
                             false))));
     snapshot(facts, 45).add(new Fact.ClusterStopped());
     assertThat(snapshots(facts))
@@ -158,7 +159,7 @@ class StuckNodesTest {
   void readEventIncludesResult() {
     Facts facts =
         Facts.healthy(3)
-            .requested("c1", new OperatorCommand.ClientRead("k"))
+            .requested("c1", new OperatorCommand.ClientRead("k", null))
             .completed("c1", new Outcome.Ok("v (index 17)"))
             .requested("c2", new OperatorCommand.LocalRead(N3, "k"))
             .completed("c2", new Outcome.Ok("no value, as n3 has it; may be behind"));

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.JsonNode;
@@ -26,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 class DrillCommandTest extends ConsoleCommandTest {
   private Path record(DrillRun run) throws IOException {
     Path file = directory.resolve("drill.jsonl");
-    try (HistoryWriter writer = HistoryWriter.open(file, 10_000_000)) {
+    try (HistoryWriter writer = HistoryWriter.open(file, 10_000_000, UnaryOperator.identity())) {
       run.records().forEach(writer::onFact);
     }
     return file;
@@ -205,7 +206,7 @@ class DrillCommandTest extends ConsoleCommandTest {
     assertThat(execute("score", record(DrillRun.begun()).toString(), "--lang", "en")).isEqualTo(3);
     assertThat(out.toString()).contains("The drill has not ended.");
     Path empty = directory.resolve("empty.jsonl");
-    HistoryWriter.open(empty, 10_000).close();
+    HistoryWriter.open(empty, 10_000, UnaryOperator.identity()).close();
     assertThat(execute("score", empty.toString(), "--lang", "en")).isEqualTo(3);
     assertThat(err.toString()).contains(empty + " contains no drill");
   }

@@ -87,7 +87,7 @@ class PlannedChangesPlayedTest {
   private void playAll(Predicate<Case> isMeant, String play, Consumer<EtcdTerminal.Result> check)
       throws IOException {
     ShellPlay.playAll(
-        BuiltInDrills.PLANNED_CHANGES.stream()
+        BuiltInDrills.Chapter.PLANNED_CHANGES.drills().stream()
             .map(BuiltInDrills::load)
             .filter(drill -> NEW_ETCD != null || !drill.plans(Change.UPGRADE))
             .flatMap(PlannedChangesPlayedTest::cases)

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.AuditedCluster;
 import io.lifeboat.cluster.checker.WriteAudit;
-import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioParser;
 import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.console.History;
 import io.lifeboat.console.cli.FakeAuditedCluster;
 import io.lifeboat.console.cli.LifeboatCommand;
 import io.lifeboat.console.cli.common.ShellQuoter;
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 @Timeout(300)
 @Isolated("A hunt collects the stack traces of the whole process")
 class HuntCommandTest {
-  private static final RunLimits NO_TIME = new RunLimits(1_000, 0, 0, 0, 0, 0, 0, 1_000);
+  private static final RunLimits NO_TIME = new RunLimits(1_000, 0, 0, 0, 0, 0, 0, 1_000, 0);
 
   @TempDir Path directory;
 
@@ -59,8 +59,7 @@ class HuntCommandTest {
     Scenario scenario = ScenarioParser.load(file);
     assertThat(scenario.steps()).extracting(Step::word).containsExactly("switch");
     assertThat(scenario.description("zh")).contains("堆栈跟踪", "5 次中重现 5 次");
-    assertThat(HistoryReader.read(directory.resolve("stack-trace-7-2.lifeboat")).isComplete())
-        .isTrue();
+    assertThat(History.read(directory.resolve("stack-trace-7-2.lifeboat")).isComplete()).isTrue();
     assertThat(directory.resolve("stack-trace-7-2.txt"))
         .content()
         .contains("IllegalStateException: planted");

@@ -40,7 +40,8 @@ class CheckHistoryCommandTest {
             config ->
                 new FakeAuditedCluster(
                     config,
-                    CompletableFuture.completedFuture(new WriteAudit(0, 0, 0, 0, 0, List.of()))),
+                    CompletableFuture.completedFuture(
+                        new WriteAudit(0, 0, 0, 0, 0, 0, 0, List.of()))),
             RunLimits.DEFAULT,
             new Terminal(new PrintWriter(out, true), new PrintWriter(err, true)))
         .execute(List.of(arguments));

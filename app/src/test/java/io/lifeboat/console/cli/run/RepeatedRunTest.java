@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.WriteAudit;
-import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.scenario.RunLimits;
 import io.lifeboat.cluster.text.Gzip;
+import io.lifeboat.console.History;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -33,10 +33,10 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(300)
 class RepeatedRunTest {
   private static final RunLimits SHORT =
-      new RunLimits(1_000, 1_000, 1_000, 1_000, 0, 0, 1_000, 1_000);
-  private static final WriteAudit SOUND = new WriteAudit(4, 0, 0, 0, 0, List.of());
-  private static final WriteAudit LOSSY = new WriteAudit(4, 0, 2, 0, 0, List.of("k1"));
-  private static final WriteAudit UNREADABLE = new WriteAudit(4, 0, 0, 0, 3, List.of());
+      new RunLimits(1_000, 1_000, 1_000, 1_000, 0, 0, 1_000, 1_000, 0);
+  private static final WriteAudit SOUND = new WriteAudit(4, 0, 0, 0, 0, 0, 0, List.of());
+  private static final WriteAudit LOSSY = new WriteAudit(4, 0, 2, 0, 0, 0, 0, List.of("k1"));
+  private static final WriteAudit UNREADABLE = new WriteAudit(4, 0, 0, 0, 3, 0, 0, List.of());
 
   @TempDir Path directory;
 
@@ -161,7 +161,7 @@ class RepeatedRunTest {
 
     assertThat(history).doesNotExist();
     for (String name : List.of("facts-7.jsonl", "facts-8.jsonl")) {
-      assertThat(HistoryReader.read(directory.resolve(name)).isComplete()).isTrue();
+      assertThat(History.read(directory.resolve(name)).isComplete()).isTrue();
     }
     assertThat(RepeatedRun.withSeedSuffix("a.b/facts", 3)).isEqualTo("a.b/facts-3");
     assertThat(RepeatedRun.withSeedSuffix("a.b/facts.gz", 3)).isEqualTo("a.b/facts-3.gz");
@@ -176,7 +176,7 @@ class RepeatedRunTest {
     assertThat(execute("--seed", "7", "--repeat", "2", "--history", history)).isEqualTo(first);
     for (String name : List.of("facts-7.lifeboat.gz", "facts-8.lifeboat.gz")) {
       assertThat(Gzip.isCompressed(directory.resolve(name))).isTrue();
-      assertThat(HistoryReader.read(directory.resolve(name)).isComplete()).isTrue();
+      assertThat(History.read(directory.resolve(name)).isComplete()).isTrue();
     }
   }
 

@@ -115,9 +115,10 @@ class BackupCommandsTest {
         .containsPattern("--data ['\"]" + Pattern.quote(fresh.toString()) + "['\"]");
     try (EmbeddedCluster cluster = new EmbeddedCluster(config(fresh))) {
       start(cluster);
-      assertThat(ask(cluster, new OperatorCommand.ClientRead("ship")).detail())
+      assertThat(ask(cluster, new OperatorCommand.ClientRead("ship", null)).detail())
           .startsWith("Lifeboat II (index ");
-      assertThat(ask(cluster, new OperatorCommand.ClientRead("sea")).detail()).startsWith("rough");
+      assertThat(ask(cluster, new OperatorCommand.ClientRead("sea", null)).detail())
+          .startsWith("rough");
     }
     assertThat(execute("restore", backup.toString(), "--data", fresh.toString(), "--lang", "en"))
         .as("into what is not empty")

@@ -42,7 +42,8 @@ class StorageCommandsTest {
             config ->
                 new FakeAuditedCluster(
                     config,
-                    CompletableFuture.completedFuture(new WriteAudit(0, 0, 0, 0, 0, List.of()))),
+                    CompletableFuture.completedFuture(
+                        new WriteAudit(0, 0, 0, 0, 0, 0, 0, List.of()))),
             RunLimits.DEFAULT,
             new Terminal(new PrintWriter(out, true), new PrintWriter(err, true)))
         .execute(List.of(arguments));

@@ -13,11 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class LinearizabilityChecker {
   private LinearizabilityChecker() {}
 
-  /** Judges a history that starts with an empty store. */
-  public static LinearizabilityResult check(List<ClientOperation> history, CheckLimits limits) {
-    return check(history, limits, StartingValue.ABSENT);
-  }
-
   /**
    * Judges a history, key by key. Only the times matter, not the order of the list: an operation
    * that ended before another was called comes before it.

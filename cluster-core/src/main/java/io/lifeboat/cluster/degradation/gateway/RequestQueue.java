@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of a request
  */
-public final class RequestQueue<T> {
+final class RequestQueue<T> {
   private static final RequestPriority[] BY_IMPORTANCE = RequestPriority.values();
 
   private final Map<RequestPriority, Deque<Waiting<T>>> waiting =

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param differences in the order of the keys
  * @param compared how many keys were compared: those in the leaves that differ
  */
-public record KeyDifferences(List<KeyDifference> differences, long compared) {
+record KeyDifferences(List<KeyDifference> differences, long compared) {
   private static final int VALUE_CHARS = 60;
 
   public KeyDifferences {

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * restarted node is a new object on the same directory. This class carries out the requests of the
  * cluster.
  */
-public final class AtomixNode
+final class AtomixNode
     implements JournaledNodeProcess, ReconfigurableNodeProcess, LocalNodeProcess {
   private static final Logger LOG = LoggerFactory.getLogger(AtomixNode.class);
   private static final Duration ACT_LIMIT = Duration.ofSeconds(3);

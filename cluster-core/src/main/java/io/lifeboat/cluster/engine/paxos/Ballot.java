@@ -8,7 +8,7 @@ import io.lifeboat.cluster.model.NodeId;
  *
  * @param number 0 for none, otherwise the round times ten plus the proposer's number
  */
-public record Ballot(long number) implements Comparable<Ballot> {
+record Ballot(long number) implements Comparable<Ballot> {
   static final Ballot NONE = new Ballot(0);
   private static final int PROPOSERS = 10;
 

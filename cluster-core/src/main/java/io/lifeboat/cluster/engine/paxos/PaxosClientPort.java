@@ -7,7 +7,7 @@ import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends a client's operations to the leader. */
-public record PaxosClientPort(PeerMessaging peers) implements CommandPort {
+record PaxosClientPort(PeerMessaging peers) implements CommandPort {
   @Override
   public CompletableFuture<byte[]> command(
       NodeId to, long session, long number, String operation, byte[] argument) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Damages the file of a Paxos node, which may be running. An index is a slot, and stands for the
  * last record with a decree for it. The snapshot and the promise are records of the same file.
  */
-public final class PaxosCorruptor {
+final class PaxosCorruptor {
   private final Path path;
   private final PaxosFile file;
   private final Random random;

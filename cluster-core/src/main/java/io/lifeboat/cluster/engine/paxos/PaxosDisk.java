@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * record above the mark was never acknowledged and is cut off. A file that ends below the mark has
  * lost promises or votes.
  */
-public final class PaxosDisk implements AutoCloseable {
+final class PaxosDisk implements AutoCloseable {
   static final String FILE = DataDirectory.PAXOS_LOG;
 
   private final Path file;

@@ -52,7 +52,7 @@ import org.slf4j.LoggerFactory;
  * Hosts one Paxos node from start to stop: feeds it messages and ticks, and executes its steps in
  * order. It uses one thread and batches waiting input, so that one disk write covers the batch.
  */
-public final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProcess {
+final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProcess {
   private static final Logger LOG = LoggerFactory.getLogger(PaxosHost.class);
   private static final long ANSWER_MS = 3_000;
   private static final int INBOX = 4_096;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Maps Paxos messages to their Raft equivalents, so that counting, display and interception work
  * for both. The ballot serves as the term.
  */
-public final class PaxosMessageClassifier implements MessageClassifier {
+final class PaxosMessageClassifier implements MessageClassifier {
   /** One-way messages between nodes. */
   static final String MESSAGE = "paxos";
 

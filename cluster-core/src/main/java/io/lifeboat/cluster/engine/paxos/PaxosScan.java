@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * before it sent anything ({@link AcknowledgedState}). It changes nothing. The indices in its
  * result are slots.
  */
-public final class PaxosScan {
+final class PaxosScan {
   private final NodeId node;
   private final ScanOptions options;
   private final List<Finding> findings = new ArrayList<>();

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * E's. Otherwise it is not known what was written there or where it ends, and the replica must be
  * rebuilt. A checksum alone is not proof: it matches by chance in one of four billion cases.
  */
-public final class RecordRepairPolicy {
+final class RecordRepairPolicy {
   /** The length field and the checksum before the content of a record. */
   public static final int HEAD = 8;
 

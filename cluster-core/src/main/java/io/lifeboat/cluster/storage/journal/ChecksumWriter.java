@@ -31,10 +31,7 @@ public final class ChecksumWriter {
    * @param term null when not known; otherwise the file must contain the same term
    * @param vote the vote in that term; null when there is none
    */
-  public record EngineState(long committed, @Nullable Long term, @Nullable NodeId vote) {
-    /** Nothing is known except the files. */
-    public static final EngineState NOTHING = new EngineState(0, null, null);
-  }
+  public record EngineState(long committed, @Nullable Long term, @Nullable NodeId vote) {}
 
   /**
    * Whether checksums were stored, and the result of the scan.

@@ -100,7 +100,8 @@ class JudgingCostTest {
 
   private static void print(String what, List<ClientOperation> history) {
     long before = System.nanoTime();
-    LinearizabilityResult result = LinearizabilityChecker.check(history, CheckLimits.STANDARD);
+    LinearizabilityResult result =
+        LinearizabilityChecker.check(history, CheckLimits.STANDARD, StartingValue.ABSENT);
     double millis = (System.nanoTime() - before) / 1e6;
     write(
         String.format(

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class LinearizabilityCheckerTest {
 
   private static LinearizabilityResult judge(List<ClientOperation> history) {
-    return LinearizabilityChecker.check(history, CheckLimits.STANDARD);
+    return LinearizabilityChecker.check(history, CheckLimits.STANDARD, StartingValue.ABSENT);
   }
 
   private static HistoryConflict conflict(ClientOperation... history) {
@@ -170,7 +170,8 @@ class LinearizabilityCheckerTest {
     assertThat(judge(List.of()).verdict()).isEqualTo(Verdict.NOT_KNOWN);
     List<ClientOperation> history = new RandomHistory(1, Mix.SWAPS, 3, 0).correct(50, 5);
     LinearizabilityResult result =
-        LinearizabilityChecker.check(history, new CheckLimits(5, Duration.ofSeconds(9)));
+        LinearizabilityChecker.check(
+            history, new CheckLimits(5, Duration.ofSeconds(9)), StartingValue.ABSENT);
     assertThat(result.verdict()).isEqualTo(Verdict.NOT_KNOWN);
     assertThat(result.limit()).isEqualTo(new ReachedLimit("k", Bound.CONFIGURATIONS));
   }
@@ -193,7 +194,7 @@ class LinearizabilityCheckerTest {
     for (Mix mix : List.of(Mix.REGISTER, Mix.SWAPS, Mix.APPENDS)) {
       List<ClientOperation> history =
           new RandomHistory(1, mix, mix == Mix.APPENDS ? 0 : 5, 0).correct(500, 20);
-      assertThat(LinearizabilityChecker.check(history, few).verdict())
+      assertThat(LinearizabilityChecker.check(history, few, StartingValue.ABSENT).verdict())
           .as("%s", mix)
           .isEqualTo(Verdict.HOLDS);
     }

@@ -36,7 +36,8 @@ class LinearizabilityMonitorTest {
       @ForAll @IntRange(min = 1, max = 5) int clients) {
     RandomHistory random = new RandomHistory(seed, mix, values, 10);
     List<ClientOperation> history = random.withOtherRead(random.correct(30, clients));
-    LinearizabilityResult expected = LinearizabilityChecker.check(history, LIMITS);
+    LinearizabilityResult expected =
+        LinearizabilityChecker.check(history, LIMITS, StartingValue.ABSENT);
     LinearizabilityResult live = follow(history, 1 + (int) Math.floorMod(seed, 40L));
     // A few histories with many unanswered appends have too many orders.
     Assume.that(live.limit() == null && expected.limit() == null);

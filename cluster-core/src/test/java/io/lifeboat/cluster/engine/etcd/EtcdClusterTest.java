@@ -520,7 +520,8 @@ class EtcdClusterTest {
 
     start(CONFIG.withDataDirectory(data));
 
-    assertThat(ReadAnswer.of(run(new OperatorCommand.ClientRead("a"))).value()).isEqualTo("kept");
+    assertThat(ReadAnswer.of(run(new OperatorCommand.ClientRead("a", null))).value())
+        .isEqualTo("kept");
     assertThat(settings(N4).clientUrl()).isEqualTo(url);
     assertThat(facts.all(Fact.HistoryRestarted.class)).isEmpty();
   }

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.linearizability.CheckLimits;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityChecker;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
+import io.lifeboat.cluster.checker.linearizability.StartingValue;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
@@ -453,7 +454,8 @@ final class Simulation {
   }
 
   void judge() {
-    LinearizabilityResult result = LinearizabilityChecker.check(history, LIMITS);
+    LinearizabilityResult result =
+        LinearizabilityChecker.check(history, LIMITS, StartingValue.ABSENT);
     if (result.verdict() == Verdict.BROKEN) {
       throw new BrokenRuleException(Objects.requireNonNull(result.conflict()).describe());
     }

@@ -214,7 +214,7 @@ class ChecksumWriterTest {
     TestJournal.write(node);
     FileCorruptor.tearTail(node, 5);
     ChecksumWriter.Outcome outcome =
-        ChecksumWriter.storeForStoppedNode(node, ChecksumWriter.EngineState.NOTHING);
+        ChecksumWriter.storeForStoppedNode(node, new ChecksumWriter.EngineState(0, null, null));
     assertThat(outcome.sealed()).isTrue();
     assertThat(outcome.scan().verdict()).isEqualTo(ScanVerdict.TORN_TAIL);
     assertThat(scan().verdict()).isEqualTo(ScanVerdict.SOUND);

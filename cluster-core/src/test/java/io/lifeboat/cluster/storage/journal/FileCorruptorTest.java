@@ -32,7 +32,7 @@ class FileCorruptorTest {
     Files.writeString(
         node.resolve("n1.vote"), "lifeboat-vote 1\nterm 3\ncandidate n2\ncrc32c d290d7a4\n");
     assertThat(
-            ChecksumWriter.storeForStoppedNode(node, ChecksumWriter.EngineState.NOTHING)
+            ChecksumWriter.storeForStoppedNode(node, new ChecksumWriter.EngineState(0, null, null))
                 .scan()
                 .findings())
         .isEmpty();

@@ -109,7 +109,8 @@ class JournalScannerTest {
   void reportsSealedTailAsDamagedNotTorn() throws IOException {
     TestJournal.write(node);
     assertThat(
-            ChecksumWriter.storeForStoppedNode(node, ChecksumWriter.EngineState.NOTHING).sealed())
+            ChecksumWriter.storeForStoppedNode(node, new ChecksumWriter.EngineState(0, null, null))
+                .sealed())
         .isTrue();
     FileCorruptor.tearTail(node, 3);
     ScanResult result = scan();
@@ -120,7 +121,7 @@ class JournalScannerTest {
   @Test
   void detectsMissingSealedTail() throws IOException {
     TestJournal.write(node);
-    ChecksumWriter.storeForStoppedNode(node, ChecksumWriter.EngineState.NOTHING);
+    ChecksumWriter.storeForStoppedNode(node, new ChecksumWriter.EngineState(0, null, null));
     RecordLocations.Location last = RecordLocations.of(node).getLast();
     try (RandomAccessFile file = new RandomAccessFile(last.file().toFile(), "rw")) {
       file.seek(last.offset());

@@ -132,7 +132,8 @@ class ScannerPropertiesTest {
     Files.writeString(
         node.resolve("n1.vote"), "lifeboat-vote 1\nterm 3\ncandidate n2\ncrc32c d290d7a4\n");
     assertThat(
-            ChecksumWriter.storeForStoppedNode(node, ChecksumWriter.EngineState.NOTHING).sealed())
+            ChecksumWriter.storeForStoppedNode(node, new ChecksumWriter.EngineState(0, null, null))
+                .sealed())
         .isTrue();
     assertThat(JournalScanner.scan(node, ScanOptions.forStoppedNode()).verdict())
         .isEqualTo(ScanVerdict.SOUND);
@@ -151,7 +152,7 @@ class ScannerPropertiesTest {
       @ForAll @IntRange(max = BILLION) int which, @ForAll @IntRange(max = BILLION) int where)
       throws IOException {
     TestJournal.copy(original, node);
-    ChecksumWriter.storeForStoppedNode(node, ChecksumWriter.EngineState.NOTHING);
+    ChecksumWriter.storeForStoppedNode(node, new ChecksumWriter.EngineState(0, null, null));
     List<NodeFiles.NumberedFile> segments = NodeFiles.list(node).segments();
     Path file = segments.get(which % segments.size()).file();
     try (RandomAccessFile cut = new RandomAccessFile(file.toFile(), "rw")) {

@@ -9,6 +9,4 @@ import org.jspecify.annotations.Nullable;
  * @param strictCas whether a compare-and-set that failed without an error proves that the key held
  *     another value, as in Porcupine's model. In Jepsen it only did not take place
  */
-public record HistoryOptions(@Nullable String initial, boolean strictCas) {
-  public static final HistoryOptions JEPSEN = new HistoryOptions(null, false);
-}
+public record HistoryOptions(@Nullable String initial, boolean strictCas) {}

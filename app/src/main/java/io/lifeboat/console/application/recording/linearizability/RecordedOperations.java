@@ -3,8 +3,8 @@ package io.lifeboat.console.application.recording.linearizability;
 import io.lifeboat.cluster.checker.linearizability.StartingValue;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.ClientAction;
@@ -46,7 +46,7 @@ final class RecordedOperations {
       }
       recorded.isMissing |= reader.notes().stream().anyMatch(note -> note.note().isLackOfSpace());
       recorded.isCutShort =
-          reader.end() != History.End.CLOSED
+          reader.end() != HistoryEnd.CLOSED
               || reader.notes().stream().anyMatch(note -> note.note() == HistoryNote.Kind.FULL);
     } catch (HistoryDamagedException e) {
       HistoryFormatException mistake =

@@ -1,9 +1,9 @@
 package io.lifeboat.console.application.recording.replay;
 
 import io.lifeboat.cluster.concurrent.Threads;
-import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryOrder;
 import io.lifeboat.cluster.history.HistoryTape;
@@ -91,7 +91,7 @@ public final class RecordingIndex implements AutoCloseable {
       long bytesRead,
       long bytes,
       boolean complete,
-      History.End end,
+      HistoryEnd end,
       boolean shortOfSpace,
       @Nullable Damage damage) {
 
@@ -110,7 +110,7 @@ public final class RecordingIndex implements AutoCloseable {
       if (!complete) {
         return Text.of(ReplayMsg.STATUS_FOLLOWING);
       }
-      return Text.of(end == History.End.CLOSED ? ReplayMsg.STATUS_WHOLE : ReplayMsg.STATUS_TORN);
+      return Text.of(end == HistoryEnd.CLOSED ? ReplayMsg.STATUS_WHOLE : ReplayMsg.STATUS_TORN);
     }
   }
 
@@ -131,7 +131,7 @@ public final class RecordingIndex implements AutoCloseable {
     this.followsGrowth = followsGrowth;
     this.checkpoints = new Checkpoints(tape.size() / USUAL_LINE_BYTES);
     Progress none =
-        new Progress(0, 0, tape.begin(), tape.size(), false, History.End.OPEN, false, null);
+        new Progress(0, 0, tape.begin(), tape.size(), false, HistoryEnd.OPEN, false, null);
     this.reached = new IndexSnapshot(none, ConsoleReducer.initial());
     thread.setDaemon(true);
   }
@@ -276,7 +276,7 @@ public final class RecordingIndex implements AutoCloseable {
   }
 
   private void complete(long offset) throws IOException {
-    History.End end = order.end(offset < tape.size());
+    HistoryEnd end = order.end(offset < tape.size());
     Progress far = progress();
     reached =
         new IndexSnapshot(
@@ -297,7 +297,7 @@ public final class RecordingIndex implements AutoCloseable {
                 far.bytesRead,
                 far.bytes,
                 true,
-                History.End.DAMAGED,
+                HistoryEnd.DAMAGED,
                 shortOfSpace,
                 damage),
             reached.reducer);
@@ -386,8 +386,7 @@ public final class RecordingIndex implements AutoCloseable {
     long size = Math.max(upTo, tape.size());
     reached =
         new IndexSnapshot(
-            new Progress(
-                count, lastMicros, upTo, size, false, History.End.OPEN, shortOfSpace, null),
+            new Progress(count, lastMicros, upTo, size, false, HistoryEnd.OPEN, shortOfSpace, null),
             reducer);
     HistoryDamagedException damage = piece.damage;
     if (damage != null) {

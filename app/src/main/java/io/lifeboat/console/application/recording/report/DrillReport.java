@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeline what was broken, and what the trainee saw and did, oldest first
  */
-public record DrillReport(DrillResult result, Debrief debrief, List<Entry> timeline) {
+record DrillReport(DrillResult result, Debrief debrief, List<Entry> timeline) {
   public DrillReport {
     timeline = List.copyOf(timeline);
   }

@@ -4,9 +4,9 @@ import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.cluster.history.HistoryOrder;
@@ -55,7 +55,7 @@ public final class RunReader {
   private long factCount;
   private long missingFacts;
   private long lastMicros;
-  private History.End end = History.End.OPEN;
+  private HistoryEnd end = HistoryEnd.OPEN;
   private boolean shortOfSpace;
   private boolean hasDrill;
   private final ReportEvents events = new ReportEvents(MAX_EVENTS);
@@ -91,7 +91,7 @@ public final class RunReader {
         reader.readAll(tape);
       } catch (HistoryDamagedException e) {
         damage = e.damage();
-        reader.end = History.End.DAMAGED;
+        reader.end = HistoryEnd.DAMAGED;
       }
       return reader.buildReport(file, tape, notes, notesProblem, damage);
     }

@@ -4,8 +4,8 @@ import io.lifeboat.cluster.account.AccountSummary;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
@@ -80,7 +80,7 @@ public record RunReport(
    * @param damage why reading stopped, or null
    */
   public record Completeness(
-      long facts, long missing, History.End end, boolean shortOfSpace, @Nullable Damage damage) {}
+      long facts, long missing, HistoryEnd end, boolean shortOfSpace, @Nullable Damage damage) {}
 
   /**
    * The events of the run.

@@ -198,11 +198,6 @@ public enum AlarmKind {
     return has(ALERT);
   }
 
-  /** Whether the store refuses writes as long as it lasts. */
-  public boolean refusesWrites() {
-    return has(AlarmTrait.REFUSES_WRITES);
-  }
-
   boolean has(AlarmTrait trait) {
     return traits.contains(trait);
   }

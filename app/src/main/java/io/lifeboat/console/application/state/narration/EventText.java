@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param group the facts that are reported together with it, or null when it is reported alone
  */
-public record EventText(
+record EventText(
     Category category,
     Severity severity,
     Text title,

@@ -111,7 +111,7 @@ final class StateBuilder {
   }
 
   void addMark(TimelineMark.Kind kind, @Nullable NodeId node) {
-    timeline = timeline.plus(new TimelineMark(at, sequence, kind, node));
+    timeline = timeline.plus(new TimelineMark(at, kind, node));
   }
 
   void setDeployment(DeploymentState next) {

@@ -4,11 +4,11 @@ import io.lifeboat.cluster.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event without a duration. The event in the log has the same sequence number.
+ * An event without a duration.
  *
  * @param node the node of its lane, or null
  */
-public record TimelineMark(long atMicros, long sequence, Kind kind, @Nullable NodeId node) {
+public record TimelineMark(long atMicros, Kind kind, @Nullable NodeId node) {
 
   /** The kinds of marks. */
   public enum Kind {

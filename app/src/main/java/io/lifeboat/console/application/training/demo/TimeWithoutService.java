@@ -11,7 +11,7 @@ import io.lifeboat.console.application.state.timeline.Interval;
  * @param lastMicros the length of the latest such time; 0 if there was none
  * @param isOngoing whether that time still lasts
  */
-public record TimeWithoutService(long lastMicros, boolean isOngoing) {
+record TimeWithoutService(long lastMicros, boolean isOngoing) {
   /** Service that lasts less than this has not ended an outage, though its time does not count. */
   private static final long RELAPSE_MICROS = 2_000_000;
 

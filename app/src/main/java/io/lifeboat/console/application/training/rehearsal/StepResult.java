@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param atMs when it started on the drill's clock; null if it has not
  * @param outcomes empty until every command has one
  */
-public record StepResult(
+record StepResult(
     CureStep step, @Nullable Long atMs, List<Command> commands, List<Outcome> outcomes) {
   public StepResult {
     commands = List.copyOf(commands);

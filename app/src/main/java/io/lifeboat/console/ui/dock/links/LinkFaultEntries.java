@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Finds the active faults that must be reverted to heal a link. */
-public final class LinkFaultEntries {
+final class LinkFaultEntries {
   private LinkFaultEntries() {}
 
   /** The faults that affect any of these directions, in ledger order. */

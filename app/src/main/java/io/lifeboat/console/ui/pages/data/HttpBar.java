@@ -23,7 +23,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** The switch of the HTTP port, and a line for curl while the port is open. */
-public final class HttpBar {
+final class HttpBar {
   private final HttpGateway gateway;
   private final I18n i18n;
   private final Switch toggle = new Switch();

@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * The debrief of a finished drill. It opens with three lessons, the checklist and the clients'
  * chart. The timeline, the score, the tasks and the actions are further tabs.
  */
-public final class DebriefView extends BorderPane {
+final class DebriefView extends BorderPane {
   private static final String RESULT = "debrief-result";
   private static final String SOLUTION = "debrief-commands";
   private static final String INCIDENT = "debrief-incident";

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param role null when the nodes are named
  * @param seed chooses among the nodes that match the role
  */
-public record TargetChoice(@Nullable TargetRole role, Set<NodeId> named, long seed) {
+record TargetChoice(@Nullable TargetRole role, Set<NodeId> named, long seed) {
   public static final TargetChoice NOBODY = named(Set.of());
 
   public TargetChoice {

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClientHistoriesTest {
 
   private static ClientHistory parse(String text) throws HistoryFormatException {
-    return HistoryFile.parse(text.getBytes(StandardCharsets.UTF_8), HistoryOptions.JEPSEN);
+    return HistoryFile.parse(
+        text.getBytes(StandardCharsets.UTF_8), new HistoryOptions(null, false));
   }
 
   private static Verdict verdict(String text) throws HistoryFormatException {
@@ -261,7 +262,8 @@ class ClientHistoriesTest {
             parse("{:process 0 :type :invoke :f :read}\n\n  {:process 0 :type :invoke :f :read}"))
         .hasMessageContaining("line 3, column 13");
     assertThatThrownBy(() ->
-            HistoryFile.parse(new byte[] {'{', '\n', ':', (byte) 0xff}, HistoryOptions.JEPSEN))
+            HistoryFile.parse(
+                new byte[] {'{', '\n', ':', (byte) 0xff}, new HistoryOptions(null, false)))
         .hasMessageContaining("line 2, column 2");
     assertThatThrownBy(() -> parse("[".repeat(100_000))).hasMessageContaining("deep");
     assertThatThrownBy(() -> parse("{" + "#_".repeat(100_000))).hasMessageContaining("deep");
@@ -317,10 +319,14 @@ class ClientHistoriesTest {
     String recording = "{\"startedAt\": \"2026-04-01T12:00:00Z\", \"lifeboatHistory\": 1}\r\n";
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       Path file = Files.writeString(folder.resolve("h"), "\ufeff" + log, charset);
-      assertThat(HistoryFile.read(file, HistoryOptions.JEPSEN).operations())
+      assertThat(HistoryFile.read(file, new HistoryOptions(null, false)).operations())
           .isEqualTo(parse(log).operations());
-      Files.writeString(file, "\ufeff" + recording, charset);
-      assertThat(HistoryFile.read(file, HistoryOptions.JEPSEN).operations()).isEmpty();
     }
+    Path file = Files.writeString(folder.resolve("h"), "\ufeff" + recording);
+    assertThat(HistoryFile.read(file, new HistoryOptions(null, false)).operations()).isEmpty();
+    Files.writeString(file, "\ufeff" + recording, StandardCharsets.UTF_16LE);
+    assertThatThrownBy(() -> HistoryFile.read(file, new HistoryOptions(null, false)))
+        .isInstanceOf(HistoryFormatException.class)
+        .hasMessageContaining("line 1, column 1");
   }
 }

@@ -28,7 +28,7 @@ class PublicHistoriesTest {
     for (String line : lines) {
       Path file = FOLDER.resolve(line.substring(0, line.indexOf('\t')));
       Verdict expected = line.endsWith("\tlinearizable") ? Verdict.HOLDS : Verdict.BROKEN;
-      assertThat(verdict(file, HistoryOptions.JEPSEN)).as(line).isEqualTo(expected);
+      assertThat(verdict(file, new HistoryOptions(null, false))).as(line).isEqualTo(expected);
       assertThat(verdict(file, new HistoryOptions(null, true))).as(line).isEqualTo(expected);
     }
   }
@@ -39,7 +39,7 @@ class PublicHistoriesTest {
       List<Path> files = listed.toList();
       assertThat(files).isNotEmpty();
       for (Path file : files) {
-        assertThat(verdict(file, HistoryOptions.JEPSEN))
+        assertThat(verdict(file, new HistoryOptions(null, false)))
             .as("%s", file)
             .isEqualTo(file.toString().contains("good-") ? Verdict.HOLDS : Verdict.BROKEN);
       }

@@ -11,6 +11,7 @@ import io.lifeboat.console.application.state.Facts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Recordings of made-up runs, written by the writer of real ones. */
 public final class RecordedRuns {
@@ -40,7 +41,8 @@ public final class RecordedRuns {
   }
 
   public static Path write(Path file, List<FactRecord> facts) throws IOException {
-    try (HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES)) {
+    try (HistoryWriter writer =
+        HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES, UnaryOperator.identity())) {
       facts.forEach(writer::onFact);
     }
     return file;

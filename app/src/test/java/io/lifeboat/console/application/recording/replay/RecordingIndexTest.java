@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.console.application.recording.replay.Landmark.Kind;
@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -163,7 +164,7 @@ class RecordingIndexTest {
     Files.write(file, lines);
     try (RecordingIndex index = opened(file)) {
       Progress progress = index.progress();
-      assertThat(progress.end()).isEqualTo(History.End.DAMAGED);
+      assertThat(progress.end()).isEqualTo(HistoryEnd.DAMAGED);
       assertThat(progress.lines()).isEqualTo(1_499);
       assertThat(progress.damage().line()).isEqualTo(1_501);
       assertThat(progress.damage().column()).isGreaterThan(1);
@@ -188,7 +189,7 @@ class RecordingIndexTest {
     String text = Files.readString(file);
     Files.writeString(file, text.substring(0, text.length() - 60));
     try (RecordingIndex index = opened(file)) {
-      assertThat(index.progress().end()).isEqualTo(History.End.TORN);
+      assertThat(index.progress().end()).isEqualTo(HistoryEnd.TORN);
     }
   }
 
@@ -196,7 +197,8 @@ class RecordingIndexTest {
   void tailsRecordingInProgress() throws IOException {
     List<FactRecord> facts = RecordedRuns.killed(100);
     Path file = folder.resolve("a.lifeboat");
-    HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES);
+    HistoryWriter writer =
+        HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES, UnaryOperator.identity());
     try (writer;
         RecordingIndex index = RecordingIndex.open(file, true)) {
       facts.subList(0, 20).forEach(writer::onFact);
@@ -207,7 +209,7 @@ class RecordingIndexTest {
       await().atMost(LIMIT).until(() -> index.progress().lines() == facts.size());
       writer.close();
       await().atMost(LIMIT).until(() -> index.progress().complete());
-      assertThat(index.progress().end()).isEqualTo(History.End.CLOSED);
+      assertThat(index.progress().end()).isEqualTo(HistoryEnd.CLOSED);
     }
   }
 

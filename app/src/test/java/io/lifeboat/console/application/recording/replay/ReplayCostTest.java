@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,8 @@ class ReplayCostTest {
         "check-history",
         () ->
             assertThat(
-                    CheckedHistory.of("day", HistoryFile.read(file, HistoryOptions.JEPSEN))
+                    CheckedHistory.of(
+                            "day", HistoryFile.read(file, new HistoryOptions(null, false)))
                         .result()
                         .verdict())
                 .isEqualTo(Verdict.HOLDS));
@@ -207,7 +209,8 @@ class ReplayCostTest {
       return Path.of(given);
     }
     Path file = folder.resolve("real.lifeboat");
-    try (HistoryWriter writer = HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES)) {
+    try (HistoryWriter writer =
+        HistoryWriter.open(file, HistoryWriter.DEFAULT_MAX_BYTES, UnaryOperator.identity())) {
       new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT).run(scenario, 42, writer);
     }
     if (!Boolean.parseBoolean(System.getProperty("replay.operations", "true"))) {

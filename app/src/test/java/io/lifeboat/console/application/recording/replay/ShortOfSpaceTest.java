@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,7 +48,8 @@ class ShortOfSpaceTest {
   @Test
   void liveEventLogReportsOmittedFacts() throws IOException {
     try (ConsoleStore store = ConsoleStore.of(new FakeCluster());
-        HistoryWriter writer = HistoryWriter.open(folder.resolve("a.lifeboat"), SMALL)) {
+        HistoryWriter writer =
+            HistoryWriter.open(folder.resolve("a.lifeboat"), SMALL, UnaryOperator.identity())) {
       writer.onShortage(store::show);
       run().records().forEach(writer::onFact);
 
@@ -91,7 +93,9 @@ class ShortOfSpaceTest {
   }
 
   private static Verdict verdict(Path file) throws Exception {
-    return CheckedHistory.of("a", HistoryFile.read(file, HistoryOptions.JEPSEN)).result().verdict();
+    return CheckedHistory.of("a", HistoryFile.read(file, new HistoryOptions(null, false)))
+        .result()
+        .verdict();
   }
 
   private static List<MessageKey> keys(List<ClusterEvent> events) {
@@ -100,7 +104,7 @@ class ShortOfSpaceTest {
 
   private Path record(long maxBytes) throws IOException {
     Path file = folder.resolve("a.lifeboat");
-    try (HistoryWriter writer = HistoryWriter.open(file, maxBytes)) {
+    try (HistoryWriter writer = HistoryWriter.open(file, maxBytes, UnaryOperator.identity())) {
       run().records().forEach(writer::onFact);
     }
     return file;

@@ -13,8 +13,8 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.FactJson;
-import io.lifeboat.cluster.history.History;
 import io.lifeboat.cluster.history.HistoryDamagedException;
+import io.lifeboat.cluster.history.HistoryEnd;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
@@ -151,7 +151,7 @@ class RunReportTest {
   void metricsMatchRecordedFacts() throws IOException {
     RunReport report = RunReader.read(file);
 
-    assertThat(report.completeness().end()).isEqualTo(History.End.CLOSED);
+    assertThat(report.completeness().end()).isEqualTo(HistoryEnd.CLOSED);
     assertThat(report.completeness().facts()).isEqualTo(run().records().size());
     assertThat(report.last().failovers()).hasSize(1);
     assertThat(report.alarms()).isNotEmpty();
@@ -202,7 +202,7 @@ class RunReportTest {
     Files.write(file, lines);
 
     RunReport report = RunReader.read(file);
-    assertThat(report.completeness().end()).isEqualTo(History.End.DAMAGED);
+    assertThat(report.completeness().end()).isEqualTo(HistoryEnd.DAMAGED);
     assertThat(report.completeness().facts()).isEqualTo(19);
     assertThat(HtmlReport.of(report, ENGLISH)).contains("damaged at line 21, column");
   }
@@ -210,7 +210,7 @@ class RunReportTest {
   @Test
   void handlesUnfinishedAndEmptyRecordings() throws IOException {
     write(run().records().subList(0, 5), false);
-    assertThat(RunReader.read(file).completeness().end()).isEqualTo(History.End.OPEN);
+    assertThat(RunReader.read(file).completeness().end()).isEqualTo(HistoryEnd.OPEN);
     write(List.of(), true);
     RunReport empty = RunReader.read(file);
     for (ReportFormat format : ReportFormat.values()) {

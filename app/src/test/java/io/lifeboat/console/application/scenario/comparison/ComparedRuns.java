@@ -58,8 +58,15 @@ public final class ComparedRuns {
                 new StepReport(1, 2_000, "kill", List.of(NodeId.of(1)), "ok", Verdict.HOLDS, ""),
                 new StepReport(2, 9_000, "start", List.of(NodeId.of(1)), "ok", Verdict.HOLDS, "")),
             new Reaction(176.4, null),
+            null,
+            null,
+            null,
             null),
-        moments);
+        moments,
+        null,
+        null,
+        null,
+        null);
   }
 
   /**

@@ -92,7 +92,8 @@ class ComparisonSummaryTest {
   void marksStandWhereStepsWereCarriedOut() throws Exception {
     ComparedRun old = ComparedRuns.run("leader-loss", 7, Variant.of(ToleranceLevel.LOW));
     ComparedRun timed =
-        new ComparedRun(old.variant(), old.report(), old.service(), null, 0L, Map.of(1, 2_750L));
+        new ComparedRun(
+            old.variant(), old.report(), old.service(), null, 0L, Map.of(1, 2_750L), null);
     String json = new ComparisonReport("leader-loss", 7, null, List.of(timed, old)).toJson();
 
     List<Column> columns = ComparisonResults.of(ComparisonReader.parse(json)).columns();

@@ -6,9 +6,9 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.console.History;
 import io.lifeboat.console.application.command.QuorumForecast;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -51,7 +51,7 @@ public final class SentenceCheck {
 
   /** The false claims about a recording, each once, with its first moment. */
   public static List<String> untrueIn(Path recording) throws IOException {
-    return after(HistoryReader.read(recording).facts()).untrue();
+    return after(History.read(recording).facts()).untrue();
   }
 
   static SentenceCheck after(List<FactRecord> facts) {

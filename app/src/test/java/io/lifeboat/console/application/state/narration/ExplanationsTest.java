@@ -52,7 +52,7 @@ class ExplanationsTest {
   void leavesErrorsAndUserTextUntranslated() {
     assertThat(Phrases.toText(Phrase.verbatim("No space left on device")))
         .isEqualTo("No space left on device");
-    String read = new ReadAnswer("n1 is not running", 4, null).words();
+    String read = new ReadAnswer("n1 is not running", 4, null).toPhrase().toString();
     assertThat(in(Language.CHINESE, read)).isEqualTo("n1 is not running（索引 4）");
   }
 }

@@ -11,7 +11,6 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.history.HistoryReader;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -34,6 +33,7 @@ import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.TroubleSign;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.console.History;
 import io.lifeboat.console.application.Golden;
 import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.state.DamageRun;
@@ -204,7 +204,7 @@ class NarrativeTest {
             "c12", new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)))
         .add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT.withEnabled(false)))
         .requested("c13", new OperatorCommand.ClientWrite("colour", "blue"))
-        .requested("c14", new OperatorCommand.ClientRead("colour"))
+        .requested("c14", new OperatorCommand.ClientRead("colour", null))
         .requested("c17", new NemesisCommand.HealAll(""))
         .add(new Fact.FaultsBlocked(""))
         .requested("c18", new NemesisCommand.RearmFaults())
@@ -271,12 +271,7 @@ class NarrativeTest {
     InFlightMessage write =
         new InFlightMessage(
             9, NodeId.CLIENT, N1, MessageKind.CLIENT, false, null, 120, 5_000, null, List.of());
-    LinkEffect all =
-        LinkEffect.NONE
-            .withDelay(20, 5, DelayShape.PARETO)
-            .withDuplicates(5)
-            .withReordering(10, 80)
-            .withBandwidth(64_000);
+    LinkEffect all = new LinkEffect(false, 20, 5, DelayShape.PARETO, 0, 5, 10, 80, 64_000);
     facts
         .add(
             new Fact.LinkDisturbed(
@@ -369,7 +364,7 @@ class NarrativeTest {
         Released.unpack("34639ca", folder)
             .resolve("data-paxos/history/run-20261226-111145-425.jsonl");
     ConsoleReducer reducer = ConsoleReducer.initial();
-    for (FactRecord fact : HistoryReader.read(recording).facts()) {
+    for (FactRecord fact : History.read(recording).facts()) {
       reducer = reducer.next(fact);
     }
 

@@ -318,7 +318,7 @@ class ConsoleReducerTest {
     Facts facts = Facts.healthy(3);
     long before = facts.state().events().size();
     for (int i = 0; i < RunHistory.EVENTS; i++) {
-      facts.requested("c" + i, new OperatorCommand.ClientRead("k"));
+      facts.requested("c" + i, new OperatorCommand.ClientRead("k", null));
     }
     ConsoleState state = facts.state();
     assertThat(state.events()).hasSize(RunHistory.EVENTS);

@@ -89,7 +89,7 @@ class CourseInDocsTest {
   @Test
   void seedsDrawTheirWeaknesses() {
     List<String> heading = cellsOf("| drill | no weakness");
-    for (String name : BuiltInDrills.PLANNED_CHANGES) {
+    for (String name : BuiltInDrills.Chapter.PLANNED_CHANGES.drills()) {
       Drill drill = BuiltInDrills.load(name);
       List<String> seeds = cellsOf("| `" + name + "` |");
       for (int column = 1; column < seeds.size(); column++) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Recordings of made-up drills. */
 public final class DrillRecordings {
@@ -60,7 +61,7 @@ public final class DrillRecordings {
 
   public static Path write(Path file, List<FactRecord> records) throws IOException {
     Files.createDirectories(file.getParent());
-    try (HistoryWriter writer = HistoryWriter.open(file, 10_000_000)) {
+    try (HistoryWriter writer = HistoryWriter.open(file, 10_000_000, UnaryOperator.identity())) {
       records.forEach(writer::onFact);
     }
     return file;

@@ -289,7 +289,7 @@ class EtcdDrillsPlayedTest {
   @Tag("exclusive")
   void listedCommandsEarnFullPoints() {
     checkAll(
-        BuiltInDrills.WITH_ETCD.reversed().stream()
+        BuiltInDrills.Chapter.IN_TERMINAL.drills().reversed().stream()
             .map(name ->
                 new Script(name, String.join("\n", TypedSolution.of(load(name))), "Observed"))
             .toList(),
@@ -372,7 +372,9 @@ class EtcdDrillsPlayedTest {
 
   private void assertWithoutTerminal(ModelTrainee.Order order, Predicate<DrillScore> isRight) {
     checkAll(
-        BuiltInDrills.WITH_ETCD.stream().map(name -> new Script(name, "", "")).toList(),
+        BuiltInDrills.Chapter.IN_TERMINAL.drills().stream()
+            .map(name -> new Script(name, "", ""))
+            .toList(),
         (script, home) -> {
           Drill drill = FourTraineesTest.withShortLimits(load(script.drill));
           PlayedDrill played =

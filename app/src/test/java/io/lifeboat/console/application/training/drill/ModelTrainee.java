@@ -390,7 +390,7 @@ final class ModelTrainee implements FactListener {
 
   private void readPrice(DrillStatus status) {
     if (status.story().english().contains("key price") && once("read", 2)) {
-      cluster.submit(new OperatorCommand.ClientRead("price"), Actor.OPERATOR);
+      cluster.submit(new OperatorCommand.ClientRead("price", null), Actor.OPERATOR);
     }
   }
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
@@ -50,7 +51,8 @@ record PlayedDrill(
   static PlayedDrill play(Drill drill, long seed, Path recording, ModelTrainee.Order order)
       throws Exception {
     ClusterConfig config = DrillCluster.config(drill, seed).orElseThrow();
-    HistoryWriter writer = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES);
+    HistoryWriter writer =
+        HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES, UnaryOperator.identity());
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
       cluster.subscribe(writer);
       try (DrillSession session = DrillSession.of(cluster, drill, seed)) {

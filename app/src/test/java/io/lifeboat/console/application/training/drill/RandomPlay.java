@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -44,7 +45,10 @@ import tools.jackson.databind.node.ObjectNode;
 record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> notes) {
   /** The oracle judges repairs. Planned changes and the drills on degradation have other tests. */
   private static final List<String> DRILLS =
-      Stream.of(BuiltInDrills.NAMES, BuiltInDrills.WITH_ETCD, BuiltInIncidents.NAMES)
+      Stream.of(
+              BuiltInDrills.NAMES,
+              BuiltInDrills.Chapter.IN_TERMINAL.drills(),
+              BuiltInIncidents.NAMES)
           .flatMap(List::stream)
           .filter(name -> !BuiltInDrills.Chapter.DEGRADATION.drills().contains(name))
           .toList();
@@ -127,7 +131,9 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
       Drill original, long seed, Path recording, Function<Stage, Supplier<List<String>>> hire)
       throws Exception {
     Drill drill = shorten(original);
-    try (HistoryWriter writer = HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES);
+    try (HistoryWriter writer =
+            HistoryWriter.open(
+                recording, HistoryWriter.DEFAULT_MAX_BYTES, UnaryOperator.identity());
         EmbeddedCluster cluster =
             new EmbeddedCluster(DrillCluster.config(drill, seed).orElseThrow());
         DrillSession session = DrillSession.of(cluster, drill, seed)) {

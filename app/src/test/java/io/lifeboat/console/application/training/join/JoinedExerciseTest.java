@@ -87,7 +87,7 @@ class JoinedExerciseTest {
             .id());
     bo.diagnose(MalfunctionKind.LEADER_KILLED, List.of(NodeId.of(1)));
     outcome(ada, new LogbookCommand.ActOnAlarm(null, LogbookCommand.AlarmAct.ACKNOWLEDGE, 0));
-    outcome(ada, new OperatorCommand.ClientRead("k"));
+    outcome(ada, new OperatorCommand.ClientRead("k", null));
     until(() -> ada.status().diagnoses().size() == 1);
     socket.announceClosing(false);
     socket.close();
@@ -111,7 +111,7 @@ class JoinedExerciseTest {
             english.format(
                 bo.debrief().toCompletableFuture().getNow(null).effects().getFirst().words()))
         .startsWith("Ada · ");
-    assertThat(outcome(bo, new OperatorCommand.ClientRead("k")).explanation())
+    assertThat(outcome(bo, new OperatorCommand.ClientRead("k", null)).explanation())
         .isEqualTo(Explanation.EXERCISE_ENDED.of());
     assertThat(bo.rejoinable().toCompletableFuture()).isNotDone();
   }
@@ -125,7 +125,7 @@ class JoinedExerciseTest {
     LocalRelay.dropLatest(ExerciseSocket.pathIn(data));
     until(() ->
         first.exerciseStatus().phase() == Phase.DISCONNECTED && exercise.team().names().isEmpty());
-    assertThat(outcome(first, new OperatorCommand.ClientRead("k")))
+    assertThat(outcome(first, new OperatorCommand.ClientRead("k", null)))
         .isInstanceOf(Outcome.Fail.class);
     assertThat(first.rejoinable().toCompletableFuture()).isNotDone();
 

@@ -35,7 +35,7 @@ class EveryDrillRehearsedTest {
     return Stream.of(
             BuiltInIncidents.all().stream().map(Incident::drill),
             BuiltInDrills.NAMES.reversed().stream().map(BuiltInDrills::load),
-            BuiltInDrills.PLANNED_CHANGES.stream()
+            BuiltInDrills.Chapter.PLANNED_CHANGES.drills().stream()
                 .map(BuiltInDrills::load)
                 .filter(drill -> !drill.needsTerminal()),
             Stream.of(BlindDrill.drill()))

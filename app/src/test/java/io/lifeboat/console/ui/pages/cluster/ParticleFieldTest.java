@@ -23,7 +23,12 @@ class ParticleFieldTest {
         if (from != to) {
           links.add(
               new LinkTraffic(
-                  NodeId.of(from), NodeId.of(to), Map.of(MessageKind.APPEND, messages), lost));
+                  NodeId.of(from),
+                  NodeId.of(to),
+                  Map.of(MessageKind.APPEND, messages),
+                  lost,
+                  null,
+                  null));
         }
       }
     }

@@ -140,7 +140,9 @@ class RingViewModelTest {
             NodeId.of(1),
             NodeId.of(2),
             Map.of(MessageKind.APPEND, 7L, MessageKind.HEARTBEAT, 3L),
-            0);
+            0,
+            null,
+            null);
     ConsoleState state = Facts.healthy(3).add(new Fact.Traffic(250, List.of(link))).state();
 
     assertThat(RingViewModel.of(state).messagesPerSecond()).contains(40L);

@@ -92,12 +92,6 @@ public final class BuiltInDrills {
   public static final List<String> NAMES =
       drillsOf(Chapter.FIRST_RESPONSE, Chapter.DEGRADATION, Chapter.FINDING_THE_CAUSE);
 
-  /** The faults that are solved with etcdctl. */
-  public static final List<String> WITH_ETCD = Chapter.IN_TERMINAL.drills();
-
-  /** The planned changes, with and without etcd. */
-  public static final List<String> PLANNED_CHANGES = Chapter.PLANNED_CHANGES.drills();
-
   /** In the order of the course. */
   public static final List<String> ALL = drillsOf(Chapter.values());
 

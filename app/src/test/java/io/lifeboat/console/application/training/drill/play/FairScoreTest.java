@@ -132,7 +132,9 @@ class FairScoreTest {
   void lossyLinkMayBeCalledCutWhileItLooksCut(long lostBack, Verdict expected) {
     Map<MessageKind, Long> sent = Map.of(MessageKind.APPEND, 5L);
     List<LinkTraffic> links =
-        List.of(new LinkTraffic(N2, N3, sent, 5), new LinkTraffic(N3, N2, sent, lostBack));
+        List.of(
+            new LinkTraffic(N2, N3, sent, 5, null, null),
+            new LinkTraffic(N3, N2, sent, lostBack, null, null));
     DrillRun run = broken(DrillRun.begun(), MalfunctionKind.LINK_LOSSY, 2, 3);
 
     run.tell(new Fact.Traffic(1_000, links)).diagnosis(LINK_CUT, 2, 3);
@@ -313,7 +315,8 @@ class FairScoreTest {
     DrillRun run = DrillRun.begun();
     run.tell(
         new Fact.Traffic(
-            1_000, List.of(new LinkTraffic(N2, N3, Map.of(MessageKind.APPEND, 5L), 3))));
+            1_000,
+            List.of(new LinkTraffic(N2, N3, Map.of(MessageKind.APPEND, 5L), 3, null, null))));
     run.tell(new Fact.Traffic(9_000, List.of()));
     assertThat(run.fold().traineeState().links().recentLossPercent(N2, N3)).isEqualTo(60);
 
@@ -330,7 +333,7 @@ class FairScoreTest {
                     1_000,
                     List.of(
                         new LinkTraffic(N2, N3, Map.of(MessageKind.APPEND, 10L), 6, 900L, 900L),
-                        new LinkTraffic(N3, N2, Map.of(), 4))));
+                        new LinkTraffic(N3, N2, Map.of(), 4, null, null))));
 
     assertThat(run.fold().traineeState().links().recentLossPercent(N3, N2)).isEqualTo(50);
   }

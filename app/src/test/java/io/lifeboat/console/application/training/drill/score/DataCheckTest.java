@@ -135,7 +135,7 @@ class DataCheckTest {
 
   @Test
   void modelAnswersAreSingleCommands() {
-    for (String name : BuiltInDrills.WITH_ETCD) {
+    for (String name : BuiltInDrills.Chapter.IN_TERMINAL.drills()) {
       assertThat(BuiltInDrills.load(name).solution())
           .isNotEmpty()
           .allMatch(

@@ -45,6 +45,7 @@ import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,7 @@ class DrillReducerTest {
   void recordingYieldsSameScore() throws Exception {
     DrillRun run = DrillRun.model();
     Path file = directory.resolve("drill.jsonl");
-    try (HistoryWriter writer = HistoryWriter.open(file, 10_000_000)) {
+    try (HistoryWriter writer = HistoryWriter.open(file, 10_000_000, UnaryOperator.identity())) {
       run.records().forEach(writer::onFact);
     }
     assertThat(RecordedScore.of(file).score()).contains(run.score());
@@ -308,7 +309,7 @@ class DrillReducerTest {
 
   private static void read(DrillRun run, String key, String value) {
     run.done(
-        run.give(new OperatorCommand.ClientRead(key), Actor.OPERATOR),
+        run.give(new OperatorCommand.ClientRead(key, null), Actor.OPERATOR),
         new Outcome.Ok(new ReadAnswer(value, 5, null).toPhrase()));
   }
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** Each rule of a planned change, with a play that breaks it. n1 leads. */
 class PlannedChangeTest {
-  static final List<String> NAMES = BuiltInDrills.PLANNED_CHANGES;
+  static final List<String> NAMES = BuiltInDrills.Chapter.PLANNED_CHANGES.drills();
 
   private static DrillRun begun(String name) {
     Drill drill = BuiltInDrills.load(name);

@@ -251,7 +251,7 @@ class ScoreBoundariesTest {
     for (String key : run.course().drill().preparedKeys()) {
       assertThat(DataCheck.seenBy(run.fold().traineeState(), run.course()).state())
           .isEqualTo(State.NOT_CHECKED);
-      run.trainee(new OperatorCommand.ClientRead(key));
+      run.trainee(new OperatorCommand.ClientRead(key, null));
     }
 
     assertThat(DataCheck.seenBy(run.fold().traineeState(), run.course()).state())

@@ -83,8 +83,8 @@ class TraineeFilterTest {
             new Fact.Traffic(
                 500,
                 List.of(
-                    new LinkTraffic(N2, N1, Map.of(MessageKind.APPEND, 3L), 3),
-                    new LinkTraffic(N1, N2, Map.of(MessageKind.APPEND, 7L), 7))))
+                    new LinkTraffic(N2, N1, Map.of(MessageKind.APPEND, 3L), 3, null, null),
+                    new LinkTraffic(N1, N2, Map.of(MessageKind.APPEND, 7L), 7, null, null))))
         .tell(
             new Fact.Suspicions(
                 List.of(new LinkSuspicion(N2, N1, 50, 1), new LinkSuspicion(N1, N2, 900, 12))));
