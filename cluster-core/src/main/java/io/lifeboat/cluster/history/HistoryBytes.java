@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.history;
 
+import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.cluster.text.GzipInput;
 import java.io.Closeable;
 import java.io.IOException;
@@ -13,6 +14,21 @@ import java.util.Arrays;
 
 /** The content of a history, read by position. Thread-safe. */
 interface HistoryBytes extends Closeable {
+  /**
+   * Opens a file, and unpacks it if it is in gzip.
+   *
+   * @param mostUnpacked the limit for the content of a compressed file
+   */
+  static HistoryBytes open(Path file, long mostUnpacked) throws IOException {
+    HistoryBytes bytes = new OfFile(FileChannel.open(file, StandardOpenOption.READ));
+    try {
+      return Gzip.isCompressed(bytes.read(0, 2)) ? new UnpackedBytes(bytes, mostUnpacked) : bytes;
+    } catch (IOException e) {
+      bytes.close();
+      throw e;
+    }
+  }
+
   long size() throws IOException;
 
   /** Reads this many bytes, or fewer at the end. */
@@ -44,7 +60,7 @@ interface HistoryBytes extends Closeable {
 
   /** A new file that only its owner can read, and that is deleted when it is closed. */
   static FileChannel temporaryFile() throws IOException {
-    Path file = Files.createTempFile("lifeboat-converted-", ".jsonl");
+    Path file = Files.createTempFile("lifeboat-unpacked-", ".jsonl");
     return FileChannel.open(
         file,
         StandardOpenOption.READ,
@@ -53,9 +69,10 @@ interface HistoryBytes extends Closeable {
   }
 
   /** The bytes of a file, which may still grow. */
-  record OfFile(FileChannel file, GzipInput.End end) implements HistoryBytes {
-    OfFile(FileChannel file) {
-      this(file, GzipInput.End.WHOLE);
+  record OfFile(FileChannel file) implements HistoryBytes {
+    @Override
+    public GzipInput.End end() {
+      return GzipInput.End.WHOLE;
     }
 
     @Override

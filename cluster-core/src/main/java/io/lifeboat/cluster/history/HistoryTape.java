@@ -33,18 +33,18 @@ public final class HistoryTape implements Closeable {
     this.name = name;
     this.file = file;
     byte[] first = read(0, MAX_HEADER_BYTES);
-    int start = TextFile.bomLength(first);
-    int end = indexOfBreak(first, start);
+    int end = indexOfBreak(first, 0);
     if (end < 0 && first.length < MAX_HEADER_BYTES && file.end() == GzipInput.End.CUT_SHORT) {
       throw damaged(1, 1, FileError.GZIP_CUT_SHORT.of());
     }
-    if (end >= 0 && !Utf8.isWellFormed(first, start, end - start)) {
+    if (end >= 0 && !Utf8.isWellFormed(first, 0, end)) {
       throw damaged(1, 1, FileError.LINE_NOT_UTF_8.of());
     }
-    String line = end < 0 ? "" : new String(first, start, end - start, StandardCharsets.UTF_8);
+    String line = end < 0 ? "" : TextFile.decodeLeniently(Arrays.copyOf(first, end));
     if (!HistoryText.isHeader(line)) {
       Phrase reason = FileError.HISTORY_HEADER.of("{\"lifeboatHistory\":2,…}");
-      throw damaged(1, 1, first.length == start ? FileError.EMPTY_HISTORY.of(reason) : reason);
+      boolean isEmpty = TextFile.decodeLeniently(first).isEmpty();
+      throw damaged(1, 1, isEmpty ? FileError.EMPTY_HISTORY.of(reason) : reason);
     }
     try {
       header = FactJson.read(line, HistoryHeader.class);
@@ -70,7 +70,7 @@ public final class HistoryTape implements Closeable {
   }
 
   static HistoryTape open(Path file, long mostUnpacked) throws IOException {
-    HistoryBytes bytes = HistoryText.open(file, mostUnpacked);
+    HistoryBytes bytes = HistoryBytes.open(file, mostUnpacked);
     try {
       return new HistoryTape(String.valueOf(file.getFileName()), bytes);
     } catch (IOException e) {
@@ -223,11 +223,6 @@ public final class HistoryTape implements Closeable {
     // Damaged compressed data unpacks to nonsense, and a message about that would hide the cause.
     Phrase cause = file.end() == GzipInput.End.DAMAGED ? FileError.GZIP_DAMAGED.of() : message;
     return new HistoryDamagedException(name, new Damage(line, column, cause));
-  }
-
-  /** The same for a message that has no translation. */
-  public HistoryDamagedException damaged(long line, int column, String message) {
-    return damaged(line, column, Phrase.verbatim(message));
   }
 
   private HistoryDamagedException damaged(long line, MalformedFactException cause) {

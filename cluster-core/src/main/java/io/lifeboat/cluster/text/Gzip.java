@@ -6,11 +6,12 @@ import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Locale;
-import java.util.zip.CRC32;
-import java.util.zip.CheckedInputStream;
-import java.util.zip.Deflater;
-import java.util.zip.DeflaterOutputStream;
+import org.apache.commons.compress.compressors.gzip.ExtraField;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
+import org.apache.commons.compress.compressors.gzip.GzipParameters;
+import org.apache.commons.io.output.CloseShieldOutputStream;
 
 /**
  * Files in gzip. The content decides how a file is read, and the name how it is written. A file may
@@ -21,15 +22,14 @@ public final class Gzip {
   public static final int MAX_ATTACHMENT_BYTES = 16 * 1024 * 1024;
 
   static final int MAGIC = 0x8B1F;
-  static final int DEFLATE = 8;
-  static final int HAS_EXTRA = 4;
 
-  /** The two letters that name a part of the extra field, and its length. */
+  /** Names the attachment's part of the extra field. */
+  static final String FIELD_NAME = "LB";
+
+  /** The name of a part, and its length. */
   static final int FIELD_HEADER_BYTES = 4;
 
-  private static final byte[] FIELD_NAME = {'L', 'B'};
   private static final int MAX_FIELD_BYTES = 0xFFFF - FIELD_HEADER_BYTES;
-  private static final int UNKNOWN_SYSTEM = 0xFF;
   private static final int PIECE = 64 * 1024;
 
   private Gzip() {}
@@ -87,12 +87,6 @@ public final class Gzip {
     }
   }
 
-  static boolean isAttachment(byte[] extra) {
-    return extra.length >= FIELD_HEADER_BYTES
-        && extra[0] == FIELD_NAME[0]
-        && extra[1] == FIELD_NAME[1];
-  }
-
   /**
    * Compresses the content, and leaves both streams open.
    *
@@ -103,42 +97,22 @@ public final class Gzip {
     int from = 0;
     // What does not fit into one header goes into members without content.
     for (; attachment.length - from > MAX_FIELD_BYTES; from += MAX_FIELD_BYTES) {
-      writeHeader(attachment, from, MAX_FIELD_BYTES, out);
-      writeBody(InputStream.nullInputStream(), out);
+      byte[] part = Arrays.copyOfRange(attachment, from, from + MAX_FIELD_BYTES);
+      writeMember(InputStream.nullInputStream(), part, out);
     }
-    writeHeader(attachment, from, attachment.length - from, out);
-    writeBody(content, out);
+    writeMember(content, Arrays.copyOfRange(attachment, from, attachment.length), out);
   }
 
-  private static void writeHeader(byte[] attachment, int from, int length, OutputStream out)
+  private static void writeMember(InputStream content, byte[] attachment, OutputStream out)
       throws IOException {
-    writeNumber(MAGIC, 2, out);
-    out.write(
-        new byte[] {
-          DEFLATE, (byte) (length == 0 ? 0 : HAS_EXTRA), 0, 0, 0, 0, 0, (byte) UNKNOWN_SYSTEM
-        });
-    if (length > 0) {
-      writeNumber(FIELD_HEADER_BYTES + (long) length, 2, out);
-      out.write(FIELD_NAME);
-      writeNumber(length, 2, out);
-      out.write(attachment, from, length);
+    GzipParameters parameters = new GzipParameters();
+    parameters.setBufferSize(PIECE);
+    if (attachment.length > 0) {
+      parameters.setExtraField(new ExtraField().addSubField(FIELD_NAME, attachment));
     }
-  }
-
-  private static void writeBody(InputStream content, OutputStream out) throws IOException {
-    CRC32 checksum = new CRC32();
-    try (Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true)) {
-      DeflaterOutputStream body = new DeflaterOutputStream(out, deflater, PIECE);
-      long size = new CheckedInputStream(content, checksum).transferTo(body);
-      body.finish();
-      writeNumber(checksum.getValue(), 4, out);
-      writeNumber(size, 4, out);
-    }
-  }
-
-  private static void writeNumber(long value, int bytes, OutputStream out) throws IOException {
-    for (int i = 0; i < bytes; i++) {
-      out.write((int) (value >> (8 * i)));
+    try (var member =
+        new GzipCompressorOutputStream(CloseShieldOutputStream.wrap(out), parameters)) {
+      content.transferTo(member);
     }
   }
 }

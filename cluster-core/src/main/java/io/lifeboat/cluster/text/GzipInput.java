@@ -5,17 +5,22 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.zip.CRC32;
 import java.util.zip.DataFormatException;
+import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unpacks gzip (RFC 1952) as far as it can be read, and then reports how it ended. The JDK's stream
- * hides the header's extra field, drops the last bytes before damage, and overflows the stack on a
- * file with many empty members. Not thread-safe.
+ * Unpacks gzip (RFC 1952) as far as it can be read, and then reports how it ended. Not thread-safe.
+ *
+ * <p>No library does that. The JDK's stream hides the header's extra field. That of Commons
+ * Compress shows it, but throws the same exception for damaged data and for a failing disk, and
+ * rejects padding. Both drop the last bytes before damage, so the size would depend on the reader's
+ * buffer.
  */
 public final class GzipInput extends InputStream {
   /** How the compressed data ends. */
@@ -33,6 +38,7 @@ public final class GzipInput extends InputStream {
 
   private static final long RATIO_FROM_BYTES = 64L << 20;
   private static final int HAS_HEADER_CRC = 2;
+  private static final int HAS_EXTRA = 4;
   private static final int HAS_NAME = 8;
   private static final int HAS_COMMENT = 16;
 
@@ -139,10 +145,10 @@ public final class GzipInput extends InputStream {
       end = End.WHOLE;
       return;
     }
-    require(number(2) == Gzip.MAGIC && number(1) == Gzip.DEFLATE);
+    require(number(2) == Gzip.MAGIC && number(1) == Deflater.DEFLATED);
     long flags = number(1);
     number(6); // the time and the system
-    if ((flags & Gzip.HAS_EXTRA) != 0) {
+    if ((flags & HAS_EXTRA) != 0) {
       readExtra((int) number(2));
     }
     skipText((flags & HAS_NAME) != 0);
@@ -158,7 +164,9 @@ public final class GzipInput extends InputStream {
     for (int i = 0; i < length; i++) {
       extra[i] = (byte) number(1);
     }
-    if (Gzip.isAttachment(extra) && attachment.size() <= Gzip.MAX_ATTACHMENT_BYTES) {
+    if (length >= Gzip.FIELD_HEADER_BYTES
+        && new String(extra, 0, 2, StandardCharsets.ISO_8859_1).equals(Gzip.FIELD_NAME)
+        && attachment.size() <= Gzip.MAX_ATTACHMENT_BYTES) {
       attachment.write(extra, Gzip.FIELD_HEADER_BYTES, length - Gzip.FIELD_HEADER_BYTES);
     }
   }

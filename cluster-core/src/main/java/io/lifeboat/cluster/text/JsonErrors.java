@@ -11,7 +11,12 @@ import tools.jackson.databind.exc.InvalidTypeIdException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.PropertyBindingException;
 
-/** Classifies Jackson's errors for people who edit files by hand. Most have only a message. */
+/**
+ * Classifies Jackson's errors, so that people who edit files by hand read them in their language.
+ *
+ * <p>Jackson has no codes or translations for its errors, and one exception class for nearly all
+ * mistakes of syntax. Only the English message tells a missing comma from a missing colon.
+ */
 public final class JsonErrors {
   /** Parts of the parser's messages that only help programmers. */
   private static final Pattern JARGON =

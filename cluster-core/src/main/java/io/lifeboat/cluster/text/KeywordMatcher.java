@@ -7,7 +7,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Recognises known words despite differences in case and spacing. */
+/**
+ * Recognises known words despite differences in case and spacing.
+ *
+ * <p>The edit distance is our own. Of those in Commons Text 1.15, only Damerau-Levenshtein counts a
+ * swap as one edit, and it finds no two characters outside ASCII equal, so no Chinese name is near.
+ */
 public final class KeywordMatcher {
   private static final Pattern JOINT = Pattern.compile("[\\s_-]+");
   private static final int SHORTEST = 3;

@@ -20,6 +20,7 @@ class KeywordMatcherTest {
   void suggestsButDoesNotAutocorrectUnknownWord() {
     assertThat(KeywordMatcher.find("leeder", KNOWN)).isEmpty();
     assertThat(KeywordMatcher.nearest("leeder", KNOWN)).contains("leader");
+    assertThat(KeywordMatcher.nearest("领者导丢失", List.of("领导者丢失"))).contains("领导者丢失");
     assertThat(KeywordMatcher.nearest("follower", KNOWN)).isEmpty();
     assertThat(KeywordMatcher.nearest("x".repeat(100_000), KNOWN)).isEmpty();
   }

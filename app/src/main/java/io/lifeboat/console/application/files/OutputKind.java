@@ -4,8 +4,6 @@ import io.lifeboat.cluster.text.Gzip;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -76,7 +74,7 @@ public enum OutputKind {
   /** Whether a regular file starts like one of this kind. */
   public boolean matches(Path file) throws IOException {
     try (InputStream in = this == RECORDING ? Gzip.open(file) : Files.newInputStream(file)) {
-      String head = decodeHead(in.readNBytes(HEAD_BYTES));
+      String head = TextFile.decodeLeniently(in.readNBytes(HEAD_BYTES));
       return start.matcher(head).lookingAt() && (this != JSON_REPORT || mayBeReport(head));
     }
   }
@@ -106,14 +104,6 @@ public enum OutputKind {
       // Only the start of a long document is read, but the first fields of a report are known.
       return marked;
     }
-  }
-
-  /** The first characters, without a byte order mark. The last one may be incomplete. */
-  private static String decodeHead(byte[] head) {
-    Charset marked = TextFile.detectUtf16(head);
-    int from = marked == null ? TextFile.bomLength(head) : 2;
-    return new String(
-        head, from, head.length - from, marked == null ? StandardCharsets.UTF_8 : marked);
   }
 
   /** Whether both paths refer to the same file, following links, even if it does not exist yet. */

@@ -15,7 +15,6 @@ import io.lifeboat.console.application.training.drill.DrillRun;
 import io.lifeboat.console.application.training.drill.debrief.DrillResult;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,9 +92,7 @@ class ScoreTableTest {
     Path whole = write(file("whole.lifeboat"), perfect("Ann"));
     write(file("a.lifeboat"), started("Ann"));
     Files.writeString(
-        file("whole (2).lifeboat"),
-        Files.readString(whole).replace("\n", "\r\n"),
-        StandardCharsets.UTF_16);
+        file("whole (2).lifeboat"), "\uFEFF" + Files.readString(whole).replace("\n", "\r\n"));
 
     ScoreTable table = ScoreTable.read(List.of(folder, whole));
 

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads EDN (github.com/edn-format/edn) as it occurs in histories, including namespaced maps,
  * tagged values such as records, metadata, and values that {@code #_} skips.
+ *
+ * <p>The library edn-java gives no line or column, neither for a value nor for an error, and every
+ * mistake in a history is reported with them. It also returns a list only as a whole.
  */
 final class EdnReader {
   private static final int MAX_DEEP = 100;

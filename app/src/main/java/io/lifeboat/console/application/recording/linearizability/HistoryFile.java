@@ -10,12 +10,9 @@ import io.lifeboat.console.application.text.LinearizabilityMsg;
 import io.lifeboat.console.application.text.Text;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Reads client operations from a file in any supported format. */
@@ -23,7 +20,7 @@ public final class HistoryFile {
   private static final long MAX_BYTES = 512L * 1024 * 1024;
   private static final int HEAD_BYTES = 512;
   private static final Pattern RECORDING =
-      Pattern.compile("\\uFEFF?\\s*\\{\\s*\"(?:lifeboatHistory|startedAt)\"\\s*:");
+      Pattern.compile("\\s*\\{\\s*\"(?:lifeboatHistory|startedAt)\"\\s*:");
   private static final Pattern LONE_RETURN = Pattern.compile("\\r(?!\\n)");
 
   private HistoryFile() {}
@@ -66,10 +63,7 @@ public final class HistoryFile {
 
   private static boolean hasRecordingHeader(Path file) throws IOException {
     try (var in = Gzip.open(file)) {
-      byte[] start = in.readNBytes(HEAD_BYTES);
-      Charset charset =
-          Objects.requireNonNullElse(TextFile.detectUtf16(start), StandardCharsets.UTF_8);
-      return RECORDING.matcher(new String(start, charset)).lookingAt();
+      return RECORDING.matcher(TextFile.decodeLeniently(in.readNBytes(HEAD_BYTES))).lookingAt();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.play;
 
+import com.google.common.base.Utf8;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.NotTextException;
 import io.lifeboat.cluster.text.RejectedFile;
@@ -247,8 +248,8 @@ public final class DrillHistory {
     if (lines.size() >= MAX_LINES) {
       archiveOlderHalf(lines, isValidText(lines));
       bytes = BREAK;
-    } else if (TextFile.detectUtf16(bytes) != null && isValidText(lines)) {
-      // New lines are in UTF-8, so the whole file must be.
+    } else if (!Utf8.isWellFormed(bytes) && isValidText(lines)) {
+      // It was saved as UTF-16. New lines are in UTF-8, so the whole file must be.
       replace(lines);
       bytes = BREAK;
     }
