@@ -17,12 +17,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
-/** Runs the manual's JUnit example in a JVM that has only the flags that the manual names. */
+/** Runs the manual's JUnit examples in a JVM that has only the flags that the manual names. */
 @Timeout(300)
 @Tag("integration")
 class JavaExampleTest {
-  private static final String EXAMPLE = "LeaderLossTest";
+  static final List<String> EXAMPLES = List.of("LeaderLossTest", "NextLeaderTest");
   private static final String LIBRARIES =
       Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
           .filter(entry -> !entry.endsWith("test-classes"))
@@ -32,33 +34,41 @@ class JavaExampleTest {
   private static String page;
 
   @BeforeAll
-  static void compileExample() throws Exception {
+  static void compileExamples() throws Exception {
     page = Files.readString(Path.of("..", "docs", "reference", "java.md"));
-    Path source =
-        Files.writeString(directory.resolve(EXAMPLE + ".java"), between("```java", "```"));
+    List<String> examples = allBetween("```java", "```");
+    assertThat(examples).hasSameSizeAs(EXAMPLES);
 
-    assertThat(
-            ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-cp", LIBRARIES, source.toString()))
-        .isZero();
+    for (int i = 0; i < examples.size(); i++) {
+      Path source =
+          Files.writeString(directory.resolve(EXAMPLES.get(i) + ".java"), examples.get(i));
+      assertThat(
+              ToolProvider.getSystemJavaCompiler()
+                  .run(null, null, null, "-cp", LIBRARIES, source.toString()))
+          .isZero();
+    }
   }
 
-  @Test
-  void examplePassesWithDocumentedFlags() throws Exception {
-    assertThat(run(between("<argLine>", "</argLine>").split(" ", -1)))
-        .contains(" 1 tests successful");
+  @ParameterizedTest
+  @FieldSource("EXAMPLES")
+  void examplePassesWithDocumentedFlags(String example) throws Exception {
+    assertThat(run(example, documentedFlags().split(" ", -1))).contains(" 1 tests successful");
   }
 
   @Test
   void failureWithoutFlagsNamesThem() throws Exception {
-    assertThat(run()).contains(" 1 tests failed", between("<argLine>", "</argLine>"));
+    assertThat(run(EXAMPLES.getFirst())).contains(" 1 tests failed", documentedFlags());
   }
 
-  private static String run(String... flags) throws Exception {
+  private static String documentedFlags() {
+    return allBetween("<argLine>", "</argLine>").getFirst();
+  }
+
+  private static String run(String example, String... flags) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of(flags));
-    command.addAll(List.of("org.junit.platform.console.ConsoleLauncher", "execute", "-c", EXAMPLE));
+    command.addAll(List.of("org.junit.platform.console.ConsoleLauncher", "execute", "-c", example));
     Path output = directory.resolve("output");
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
@@ -72,12 +82,11 @@ class JavaExampleTest {
     return Files.readString(output, StandardCharsets.ISO_8859_1);
   }
 
-  private static String between(String start, String end) {
+  private static List<String> allBetween(String start, String end) {
     return Pattern.compile("(?s)" + start + "(.*?)" + end)
         .matcher(page)
         .results()
-        .findFirst()
-        .orElseThrow()
-        .group(1);
+        .map(match -> match.group(1))
+        .toList();
   }
 }
