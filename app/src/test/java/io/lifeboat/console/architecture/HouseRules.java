@@ -3,6 +3,7 @@ package io.lifeboat.console.architecture;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMembers;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
@@ -10,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 
@@ -92,6 +94,12 @@ final class HouseRules {
                             .matches("tools\\.jackson\\..*\\.(Json|Object)Mapper(\\$Builder)?")
                         && access.getName().matches("<init>|builder.*|shared")))
         .because("all files are read and written with the same few configurations");
+  }
+
+  static ArchRule nothingIsDeprecated() {
+    return CompositeArchRule.of(noClasses().should().beAnnotatedWith(Deprecated.class))
+        .and(noMembers().should().beAnnotatedWith(Deprecated.class))
+        .because("only the manual's names are promised, so everything else is simply deleted");
   }
 
   private static ArchCondition<JavaClass> access(String what, String owner, String name) {

@@ -9,6 +9,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import io.lifeboat.console.architecture.canary.application.BuildsAMapper;
 import io.lifeboat.console.architecture.canary.application.ConstructsAMapper;
+import io.lifeboat.console.architecture.canary.application.KeepsAnOldMethod;
+import io.lifeboat.console.architecture.canary.application.Obsolete;
 import io.lifeboat.console.architecture.canary.application.Prints;
 import io.lifeboat.console.architecture.canary.application.PrintsATrace;
 import io.lifeboat.console.architecture.canary.application.Sleeps;
@@ -84,20 +86,16 @@ final class HouseRulesTest {
   /** Tests may use their own mappers to look at what was written. */
   @TestFactory
   Stream<DynamicTest> mappersOnlyFromJsonMappers() {
-    ArchRule rule = HouseRules.mappersOnlyFromJsonMappers();
-    return Stream.of(
-        dynamicTest(
-            "holds",
-            () -> {
-              JavaClasses main = CLASSES.that(describe("are no tests", House::isMain));
-              assertThat(main.contain("io.lifeboat.cluster.Cluster")).isTrue();
-              rule.check(main);
-            }),
-        dynamicTest(
-            "finds its canary",
-            () ->
-                Canaries.assertFound(
-                    rule, Canaries.CLASSES, Set.of(BuildsAMapper.class, ConstructsAMapper.class))));
+    return guardedInMain(
+        HouseRules.mappersOnlyFromJsonMappers(),
+        Set.of(BuildsAMapper.class, ConstructsAMapper.class));
+  }
+
+  @TestFactory
+  @SuppressWarnings("deprecation") // names its canary
+  Stream<DynamicTest> nothingIsDeprecated() {
+    return guardedInMain(
+        HouseRules.nothingIsDeprecated(), Set.of(Obsolete.class, KeepsAnOldMethod.class));
   }
 
   @Test
@@ -152,6 +150,19 @@ final class HouseRulesTest {
         return code;
       }
     };
+  }
+
+  private static Stream<DynamicTest> guardedInMain(ArchRule rule, Set<Class<?>> offenders) {
+    return Stream.of(
+        dynamicTest(
+            "holds",
+            () -> {
+              JavaClasses main = CLASSES.that(describe("are no tests", House::isMain));
+              assertThat(main.contain("io.lifeboat.cluster.Cluster")).isTrue();
+              rule.check(main);
+            }),
+        dynamicTest(
+            "finds its canary", () -> Canaries.assertFound(rule, Canaries.CLASSES, offenders)));
   }
 
   private static Stream<DynamicTest> guarded(
