@@ -2,7 +2,7 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.OperatorCommand.BackUp;
 import io.lifeboat.cluster.command.OperatorCommand.InspectRecords;
@@ -329,7 +329,8 @@ class DataPageTest extends GuiTest {
             .i18n()
             .text(
                 FaultType.ALL.stream()
-                    .filter(type -> type.kind() == CommandKind.DAMAGE_FILES)
+                    .filter(type ->
+                        type.kind().description().type() == NemesisCommand.DamageFiles.class)
                     .findFirst()
                     .orElseThrow()
                     .message()));

@@ -1,7 +1,6 @@
 package io.lifeboat.cluster.checker;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
@@ -35,9 +34,7 @@ record ChangedMemory(
 
   ChangedMemory next(Fact fact) {
     return switch (fact) {
-      case Fact.FaultChanged f
-          when f.fault() == FaultKind.STATE || f.fault() == FaultKind.WRONG_APPLY ->
-          onFault(f);
+      case Fact.FaultChanged f when f.fault().damagesMemory() -> onFault(f);
       case Fact.StateReceived f when contains(f.from()) ->
           new ChangedMemory(
               pending, changed.plus(f.node()), unconfirmed, repairing.minus(f.node()));

@@ -1,13 +1,11 @@
 package io.lifeboat.cluster.command;
 
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import java.lang.reflect.RecordComponent;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -36,9 +34,6 @@ public record Arguments(Map<String, Object> values) {
 
   /** The values of this command in the order of its components, without those that are null. */
   public static Arguments of(Command command) {
-    if (command instanceof NemesisCommand.InjectFault shared) {
-      return of(shared);
-    }
     Map<String, Object> values = new LinkedHashMap<>();
     for (RecordComponent component : COMPONENTS.get(command.getClass())) {
       try {
@@ -51,17 +46,6 @@ public record Arguments(Map<String, Object> values) {
       }
     }
     return new Arguments(values);
-  }
-
-  private static Arguments of(NemesisCommand.InjectFault command) {
-    Arguments arguments = NONE.with(NODE, command.node());
-    for (Parameter each : CommandType.of(command).description().parameters()) {
-      arguments =
-          each.isWhole()
-              ? arguments.with(each.name(), command.whole(each.name()))
-              : arguments.with(each.name(), command.decimal(each.name()));
-    }
-    return arguments.with(EVEN_IF_LAST, command.evenIfLast()).with(DURATION, command.durationMs());
   }
 
   /** Adds or replaces a value; null changes nothing. */
@@ -90,28 +74,8 @@ public record Arguments(Map<String, Object> values) {
     return COMPONENTS.get(type).stream().anyMatch(component -> component.getName().equals(name));
   }
 
-  Command toCommand(CommandType type) {
-    Class<? extends Command> record = type.description().type();
-    if (record == NemesisCommand.CauseHazard.class) {
-      Hazard hazard = Hazard.valueOf(type.word().toUpperCase(Locale.ROOT).replace('-', '_'));
-      return with("hazard", hazard).toRecord(record);
-    }
-    if (record == NemesisCommand.InjectFault.class) {
-      Map<String, Double> numbers = new LinkedHashMap<>();
-      for (Parameter parameter : type.description().parameters()) {
-        numbers.put(parameter.name(), numberOf(parameter.name()).doubleValue());
-      }
-      return with("fault", type.word()).with("numbers", numbers).toRecord(record);
-    }
-    return toRecord(record);
-  }
-
-  private Number numberOf(String name) {
-    return values.get(name) instanceof Number given ? given : 0;
-  }
-
   /** A missing value becomes 0, false or null. Values without a component are ignored. */
-  private <T> T toRecord(Class<T> type) {
+  <T> T toRecord(Class<T> type) {
     List<RecordComponent> components = COMPONENTS.get(type);
     try {
       return type.getConstructor(
@@ -125,7 +89,7 @@ public record Arguments(Map<String, Object> values) {
   private @Nullable Object valueOf(RecordComponent component) {
     Class<?> type = component.getType();
     Object value = values.get(nameOf(component));
-    Number number = numberOf(component.getName());
+    Number number = value instanceof Number given ? given : 0;
     if (type == int.class) {
       return number.intValue();
     } else if (type == long.class) {

@@ -21,21 +21,16 @@ import static io.lifeboat.cluster.command.Parameter.UNLIMITED;
 import static io.lifeboat.cluster.command.Parameter.whole;
 
 import io.lifeboat.cluster.command.Description.Family;
-import io.lifeboat.cluster.model.Hazard;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that have a record of their own. An operator's command is described here. The
- * constant of a fault forwards to its class in {@code nemesis}, and a new fault needs no constant.
- * A constant's name is the name of its step, and the end of its message keys.
+ * The commands that are no faults. A constant's name is the name of its step, and the end of its
+ * message keys.
  */
 public enum CommandKind implements CommandType {
   // Processes
-  KILL,
   STOP(on(NODES, OperatorCommand.StopNode.class).in(Family.PROCESSES).when(UP).effect(STOPS_NODE)),
   START(
       on(NODES, OperatorCommand.StartNode.class)
@@ -51,57 +46,32 @@ public enum CommandKind implements CommandType {
           .effect(PAUSES_NODE)),
   ROLLING_RESTART(
       on(CLUSTER, OperatorCommand.RollingRestart.class).in(Family.PROCESSES).takes(pause())),
-  FREEZE,
   UNFREEZE(
       on(NODES, NemesisCommand.UnfreezeNode.class)
           .in(Family.PROCESSES)
           .when(FROZEN)
           .effect(STARTS_NODE)),
-  SLOW_DISK,
 
   // Links
-  ISOLATE,
   REJOIN(on(NODES, NemesisCommand.RejoinNode.class).in(Family.LINKS).when(ISOLATED)),
-  PARTITION,
-  BRIDGE,
-  MAJORITIES_RING,
-  DISTURB_LINKS,
-  HOLD_MESSAGES,
-  CATCH_MESSAGE,
-  ACT_ON_MESSAGE,
 
   // Leadership
   TRANSFER_LEADERSHIP(
       on(NODE, OperatorCommand.TransferLeadership.class).in(Family.LEADERSHIP).when(EXISTS)),
-  STEP_DOWN,
-  FORCE_ELECTION,
-  SPLIT_VOTE,
-  FLAP_LEADER,
 
   // Members
   ADD_NODE(on(NEW_NODE, OperatorCommand.AddNode.class).in(Family.MEMBERSHIP)),
   REMOVE_NODE(on(NODE, OperatorCommand.RemoveNode.class).in(Family.MEMBERSHIP)),
   REPLACE_NODE(on(NODE, OperatorCommand.ReplaceNode.class).in(Family.MEMBERSHIP)),
   RECOVER_QUORUM(on(NODE, OperatorCommand.RecoverQuorum.class).when(EXISTS)),
-  KILL_NEW_MEMBER,
 
   // Load and clients
-  OVERLOAD,
-  LOAD_BURST,
-  SLOW_CLIENT,
-  HOT_KEY,
   WORKLOAD(on(CLUSTER, OperatorCommand.SetWorkload.class)),
   CLIENT_WRITE(on(CLUSTER, OperatorCommand.ClientWrite.class)),
   CLIENT_READ(on(CLUSTER, OperatorCommand.ClientRead.class)),
   LOCAL_READ(on(NODE, OperatorCommand.LocalRead.class).when(RUNNING)),
   FIND_KEYS(on(CLUSTER, OperatorCommand.FindKeys.class)),
   DELETE_OLD_LOAD(on(CLUSTER, OperatorCommand.DeleteOldLoad.class).when(HAS_LEADER)),
-
-  // Damage
-  DAMAGE_FILES,
-  WIPE_DISK,
-  CHANGE_STATE,
-  APPLY_WRONGLY,
 
   // Logs, repairs and backups
   COMPACT(on(NODE, OperatorCommand.CompactLog.class).when(RUNNING)),
@@ -118,24 +88,6 @@ public enum CommandKind implements CommandType {
   VERIFY_BACKUP(on(CLUSTER, OperatorCommand.VerifyBackup.class)),
   RESTORE(on(CLUSTER, OperatorCommand.RestoreBackup.class).when(HAS_LEADER)),
 
-  // A node's environment: one for each Hazard, with its name
-  LOSE_HOST,
-  EXHAUST_MEMORY,
-  FILL_DISK,
-  SKEW_CLOCK,
-  EXPIRE_CERTIFICATE,
-  REPLACE_KEY,
-  STRANGER,
-  REFUSE_CONNECTIONS,
-  SMALL_QUOTA,
-  CORRUPT_STORE,
-
-  // Only with an external engine
-  STARVE_HOST,
-  TEAR_STORE,
-  DELETE_WAL,
-  GROW_STORE,
-
   // Healing
   RENEW_CERTIFICATES(on(CLUSTER, OperatorCommand.RenewCertificates.class).when(TLS)),
   REVERT(on(CLUSTER, NemesisCommand.RevertFault.class)),
@@ -150,19 +102,12 @@ public enum CommandKind implements CommandType {
   ACTIVATE_POLICY(on(CLUSTER, SwitchCommand.ActivatePolicy.class)),
 
   /** Stands for all entries of the logbook, which change nothing in the cluster. */
-  LOGBOOK(on(CLUSTER, LogbookCommand.class)),
-
-  /** Stands for all faults without a constant. {@link CommandType#of} tells them apart. */
-  FAULT(on(CLUSTER, NemesisCommand.InjectFault.class));
+  LOGBOOK(on(CLUSTER, LogbookCommand.class));
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
   @SuppressWarnings("ImmutableEnumChecker") // a record of unmodifiable lists
-  private final @Nullable Description description;
-
-  CommandKind() {
-    this.description = null;
-  }
+  private final Description description;
 
   CommandKind(Description description) {
     this.description = description;
@@ -176,21 +121,6 @@ public enum CommandKind implements CommandType {
     return whole(Arguments.DURATION, 1, Duration.ofDays(1).toMillis(), 60_000);
   }
 
-  public static CommandKind of(Command command) {
-    return switch (command) {
-      case NemesisCommand.CauseHazard cause -> of(cause.hazard());
-      case LogbookCommand _ -> LOGBOOK;
-      default ->
-          Objects.requireNonNull(
-              CommandTypes.BY_RECORD.get(command.getClass()),
-              () -> command + " has no CommandKind");
-    };
-  }
-
-  public static CommandKind of(Hazard hazard) {
-    return valueOf(hazard.name());
-  }
-
   /** The first parameter whose value in this command is outside its range. */
   public static Optional<Parameter> findOutOfRange(Command command) {
     return CommandType.of(command).description().parameters().stream()
@@ -202,9 +132,7 @@ public enum CommandKind implements CommandType {
 
   @Override
   public Description description() {
-    return description != null
-        ? description
-        : Objects.requireNonNull(CommandTypes.FAULTS_BY_WORD.get(word), word).description();
+    return description;
   }
 
   @Override

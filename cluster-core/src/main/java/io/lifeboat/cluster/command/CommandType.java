@@ -2,35 +2,25 @@ package io.lifeboat.cluster.command;
 
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 
 /**
- * A kind of command: a constant of {@link CommandKind}, or a fault that has none. Faults describe
- * themselves, and are listed under this name in {@code META-INF/services}.
+ * A kind of command: a constant of {@link CommandKind}, or a fault. Faults describe themselves, and
+ * are listed under this name in {@code META-INF/services}.
  */
 public interface CommandType {
-  /** The constants in their order, and then the other faults. The form lists them like this. */
+  /** In the order of the form and of the reference. */
   static List<CommandType> all() {
     return CommandTypes.ALL;
   }
 
-  /** The classes of all faults, including those that a constant forwards to. */
-  static List<CommandType> faults() {
-    return CommandTypes.FAULTS;
-  }
-
-  /** The type with this word, which is the constant wherever there is one. */
-  static Optional<CommandType> named(String word) {
-    return Optional.ofNullable(CommandTypes.BY_WORD.get(word));
-  }
-
-  /** {@link CommandKind#FAULT} for a fault that this version does not have. */
   static CommandType of(Command command) {
-    return command instanceof NemesisCommand.InjectFault shared
-        ? named(shared.fault())
-            .filter(type -> type.description().type() == NemesisCommand.InjectFault.class)
-            .orElse(CommandKind.FAULT)
-        : CommandKind.of(command);
+    return command instanceof LogbookCommand ? CommandKind.LOGBOOK : of(command.getClass());
+  }
+
+  static CommandType of(Class<? extends Command> record) {
+    return Objects.requireNonNull(
+        CommandTypes.BY_RECORD.get(record), () -> record + " is in no list of commands");
   }
 
   /** Its name in files, such as "slow-disk". */
@@ -39,7 +29,7 @@ public interface CommandType {
   Description description();
 
   default Command create(Arguments arguments) {
-    return arguments.toCommand(this);
+    return arguments.toRecord(description().type());
   }
 
   /** The command for this node, with the usual value of each parameter. */

@@ -1,38 +1,42 @@
 package io.lifeboat.cluster.command;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The indices of all types. They are made on first use, because faults name constants too. */
 final class CommandTypes {
-  static final List<CommandType> FAULTS =
-      ServiceLoader.load(CommandType.class, CommandType.class.getClassLoader()).stream()
-          .map(ServiceLoader.Provider::get)
-          .toList();
+  /** The fault after which a constant is listed, together with the constants that follow it. */
+  private static final Map<CommandKind, String> LISTED_AFTER =
+      Map.of(
+          CommandKind.STOP, "kill",
+          CommandKind.UNFREEZE, "freeze",
+          CommandKind.REJOIN, "isolate",
+          CommandKind.TRANSFER_LEADERSHIP, "act-on-message",
+          CommandKind.ADD_NODE, "flap-leader",
+          CommandKind.WORKLOAD, "hot-key",
+          CommandKind.COMPACT, "apply-wrongly",
+          CommandKind.RENEW_CERTIFICATES, "grow-store");
 
-  static final Map<String, CommandType> FAULTS_BY_WORD =
-      Maps.uniqueIndex(FAULTS, CommandType::word);
-
-  static final List<CommandType> ALL =
-      Stream.concat(
-              Stream.of(CommandKind.values()),
-              FAULTS.stream().filter(CommandTypes::hasSharedRecord))
-          .toList();
-
-  static final Map<String, CommandType> BY_WORD = Maps.uniqueIndex(ALL, CommandType::word);
-
-  static final Map<Class<?>, CommandKind> BY_RECORD =
-      Stream.of(CommandKind.values())
-          .filter(kind -> kind.description().type() != NemesisCommand.CauseHazard.class)
-          .collect(Collectors.toUnmodifiableMap(kind -> kind.description().type(), kind -> kind));
+  static final List<CommandType> ALL = all();
+  static final Map<Class<?>, CommandType> BY_RECORD =
+      Maps.uniqueIndex(ALL, type -> type.description().type());
 
   private CommandTypes() {}
 
-  private static boolean hasSharedRecord(CommandType fault) {
-    return fault.description().type() == NemesisCommand.InjectFault.class;
+  private static List<CommandType> all() {
+    List<CommandType> all = new ArrayList<>();
+    ServiceLoader.load(CommandType.class, CommandType.class.getClassLoader()).forEach(all::add);
+    int at = 0;
+    for (CommandKind kind : CommandKind.values()) {
+      if (LISTED_AFTER.containsKey(kind)) {
+        at = Lists.transform(all, CommandType::word).indexOf(LISTED_AFTER.get(kind)) + 1;
+      }
+      all.add(at++, kind);
+    }
+    return List.copyOf(all);
   }
 }

@@ -71,9 +71,7 @@ public record Description(
     /** A majority of the copies is intact without the node's, unless {@code evenIfLast} is set. */
     INTACT_MAJORITY,
     HAS_LEADER,
-    TLS,
-    /** The node runs Lifeboat's own code, and is not an external program. */
-    EMBEDDED
+    TLS
   }
 
   /** What a command does to the nodes that run and to their links. */
@@ -81,9 +79,13 @@ public record Description(
     NONE,
     STARTS_NODE,
     STOPS_NODE,
+    /** All nodes on its host stop. */
+    STOPS_HOST,
     /** The node is away for a while, and returns by itself. */
     PAUSES_NODE,
     ISOLATES_NODE,
+    /** Its peers refuse the node, unless only the clients use TLS, as with an external engine. */
+    ENDS_TRUST,
     CUTS_LINKS
   }
 
@@ -120,16 +122,14 @@ public record Description(
     return NemesisCommand.Inject.class.isAssignableFrom(type);
   }
 
-  /** Whether it lasts until its duration ends or it is reverted. Damage lasts until a repair. */
+  /** Whether it lasts until its duration ends or it is reverted. */
   public boolean hasDuration() {
-    return Arguments.hasComponent(type, Arguments.DURATION)
-        && !requires(Precondition.INTACT_MAJORITY);
+    return Arguments.hasComponent(type, Arguments.DURATION);
   }
 
   /** Whether it can be told to leave fewer than a majority of intact copies. */
   public boolean hasEvenIfLast() {
-    return Arguments.hasComponent(type, Arguments.EVEN_IF_LAST)
-        && requires(Precondition.INTACT_MAJORITY);
+    return Arguments.hasComponent(type, Arguments.EVEN_IF_LAST);
   }
 
   public Parameter parameter(String name) {

@@ -2,20 +2,20 @@ package io.lifeboat.cluster.command;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.google.common.collect.Sets;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FileDamage;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
+import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RetryMode;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -32,41 +32,8 @@ public sealed interface NemesisCommand extends Command {
 
   /** A command that adds a fault. It is refused while faults are locked. */
   sealed interface Inject extends NemesisCommand {
-    long durationMs();
-  }
-
-  /**
-   * The command of every fault that has no record of its own. {@link CommandType#create} makes it.
-   *
-   * @param fault its word, which is also the name of its step
-   * @param node null for a fault of the whole cluster
-   * @param numbers the values of its parameters, by their names
-   * @param evenIfLast whether damage may leave fewer than a majority of intact copies
-   */
-  @JsonTypeName("fault")
-  record InjectFault(
-      String fault,
-      @Nullable NodeId node,
-      Map<String, Double> numbers,
-      boolean evenIfLast,
-      long durationMs)
-      implements Inject {
-    public InjectFault {
-      numbers = Collections.unmodifiableMap(new TreeMap<>(numbers));
-    }
-
-    /** Throws if it is missing, which the cluster has ruled out for the described parameters. */
-    public double decimal(String parameter) {
-      Double value = numbers.get(parameter);
-      if (value == null) {
-        throw new IllegalArgumentException(
-            "%s has no parameter %s, but %s".formatted(fault, parameter, numbers.keySet()));
-      }
-      return value;
-    }
-
-    public long whole(String parameter) {
-      return (long) decimal(parameter);
+    default long durationMs() {
+      return 0;
     }
   }
 
@@ -83,13 +50,47 @@ public sealed interface NemesisCommand extends Command {
     }
   }
 
-  /**
-   * Injects a fault into a node's environment.
-   *
-   * @param seconds for hazards that take a number of seconds
-   */
-  @JsonTypeName("hazard")
-  record CauseHazard(NodeId node, Hazard hazard, long seconds, long durationMs) implements Inject {}
+  /** Kills every node on this node's host. */
+  @JsonTypeName("lose-host")
+  record LoseHost(NodeId node, long durationMs) implements Inject {}
+
+  /** Makes a node's process leak memory until the heap is full. */
+  @JsonTypeName("exhaust-memory")
+  record ExhaustMemory(NodeId node, long durationMs) implements Inject {}
+
+  /** Makes the operating system refuse a node's writes to files. */
+  @JsonTypeName("fill-disk")
+  record FillDisk(NodeId node, long durationMs) implements Inject {}
+
+  /** Sets a node's wall clock wrong by these seconds. */
+  @JsonTypeName("skew-clock")
+  record SkewClock(NodeId node, long seconds, long durationMs) implements Inject {}
+
+  /** Lets a node's certificate expire in these seconds. */
+  @JsonTypeName("expire-certificate")
+  record ExpireCertificate(NodeId node, long seconds, long durationMs) implements Inject {
+    public static final long USUAL_SECONDS = 30;
+  }
+
+  /** Gives a node a key that is not in the address book. */
+  @JsonTypeName("replace-key")
+  record ReplaceKey(NodeId node, long durationMs) implements Inject {}
+
+  /** Lets a program with an unknown key connect to a node. */
+  @JsonTypeName("stranger")
+  record Stranger(NodeId node, long durationMs) implements Inject {}
+
+  /** Refuses new connections to and from a node, while established ones keep working. */
+  @JsonTypeName("refuse-connections")
+  record RefuseConnections(NodeId node, long durationMs) implements Inject {}
+
+  /** Restarts a member with a small quota, and then writes until it is full. */
+  @JsonTypeName("small-quota")
+  record SmallQuota(NodeId node, long durationMs) implements Inject {}
+
+  /** Changes one value in the database file of an external engine's member. */
+  @JsonTypeName("corrupt-store")
+  record CorruptStore(NodeId node, long durationMs) implements Inject {}
 
   /** Makes each write of a node's log, term and vote take this much longer, across restarts. */
   @JsonTypeName("slow-disk")
@@ -108,24 +109,14 @@ public sealed interface NemesisCommand extends Command {
    * @param evenIfLast whether fewer than a majority of intact copies may remain
    */
   @JsonTypeName("tear-store")
-  record TearStore(NodeId node, boolean evenIfLast) implements Inject {
-    @Override
-    public long durationMs() {
-      return 0;
-    }
-  }
+  record TearStore(NodeId node, boolean evenIfLast) implements Inject {}
 
   /**
    * Deletes the log files of a running member of an external engine. It goes on with the files that
    * it has open, so the loss shows only at its next start.
    */
   @JsonTypeName("delete-wal")
-  record DeleteWal(NodeId node) implements Inject {
-    @Override
-    public long durationMs() {
-      return 0;
-    }
-  }
+  record DeleteWal(NodeId node) implements Inject {}
 
   /**
    * Starts a client that overwrites its keys in an external engine's store, whose history then
@@ -158,7 +149,12 @@ public sealed interface NemesisCommand extends Command {
 
   /** Cuts every link of a node in both directions, including the client's. */
   @JsonTypeName("isolate")
-  record IsolateNode(NodeId node, long durationMs) implements Inject {}
+  record IsolateNode(NodeId node, long durationMs) implements Inject {
+    @Override
+    public Set<Link> affectedLinks(Set<NodeId> members) {
+      return LinkShapes.between(Set.of(node), Sets.union(members, Set.of(NodeId.CLIENT)));
+    }
+  }
 
   /** Heals every link of a node that {@link IsolateNode} cut. */
   @JsonTypeName("rejoin")
@@ -174,6 +170,11 @@ public sealed interface NemesisCommand extends Command {
       groupA = Set.copyOf(groupA);
       groupB = Set.copyOf(groupB);
     }
+
+    @Override
+    public Set<Link> affectedLinks(Set<NodeId> members) {
+      return LinkShapes.between(groupA, groupB);
+    }
   }
 
   /**
@@ -181,24 +182,66 @@ public sealed interface NemesisCommand extends Command {
    * all nodes. This is Jepsen's bridge.
    */
   @JsonTypeName("bridge")
-  record BridgeNodes(NodeId bridge, long durationMs) implements Inject {}
+  record BridgeNodes(NodeId bridge, long durationMs) implements Inject {
+    @Override
+    public Set<Link> affectedLinks(Set<NodeId> members) {
+      return LinkShapes.bridge(members, bridge);
+    }
+
+    @Override
+    public Arguments previewed(Set<NodeId> members) {
+      return Arguments.NONE
+          .with("groupA", LinkShapes.lowerHalf(members, bridge))
+          .with("groupB", LinkShapes.upperHalf(members, bridge))
+          .with(shown());
+    }
+  }
 
   /**
    * Lets every node reach a different majority, itself included. The client reaches all nodes. This
    * is Jepsen's majorities ring. It needs at least 4 nodes.
    */
   @JsonTypeName("majorities-ring")
-  record MajoritiesRing(long durationMs) implements Inject {}
+  record MajoritiesRing(long durationMs) implements Inject {
+    @Override
+    public Set<Link> affectedLinks(Set<NodeId> members) {
+      return LinkShapes.majoritiesRing(members);
+    }
 
-  /**
-   * Disturbs all messages of these kinds on these links.
-   *
-   * @param links directions; list both for a pair of nodes
-   * @param kinds empty for all kinds
-   */
+    @Override
+    public Arguments previewed(Set<NodeId> members) {
+      return Arguments.NONE
+          .with("seen", LinkShapes.seenInRing(members.size()))
+          .with("members", members.size());
+    }
+  }
+
+  /** A fault on the messages of some kinds on some links. */
+  sealed interface OnLinks extends Inject {
+    /** Directions; list both for a pair of nodes. */
+    Set<Link> links();
+
+    /** Empty for all kinds. */
+    Set<MessageKind> kinds();
+
+    /** What happens to the messages while it lasts. */
+    LinkEffect effect();
+
+    @Override
+    default Set<Link> affectedLinks(Set<NodeId> members) {
+      return links();
+    }
+
+    @Override
+    default Set<Link> cutLinks(Set<NodeId> members) {
+      return kinds().isEmpty() && effect().losesAll() ? links() : Set.of();
+    }
+  }
+
+  /** Disturbs all messages of these kinds on these links. */
   @JsonTypeName("disturb-links")
   record DisturbLinks(Set<Link> links, Set<MessageKind> kinds, LinkEffect effect, long durationMs)
-      implements Inject {
+      implements OnLinks {
     public DisturbLinks {
       links = Collections.unmodifiableSet(new TreeSet<>(links));
       kinds = Collections.unmodifiableSet(new TreeSet<>(kinds));
@@ -207,10 +250,15 @@ public sealed interface NemesisCommand extends Command {
 
   /** Holds all messages of these kinds on these links until they are released by hand. */
   @JsonTypeName("hold-messages")
-  record HoldMessages(Set<Link> links, Set<MessageKind> kinds, long durationMs) implements Inject {
+  record HoldMessages(Set<Link> links, Set<MessageKind> kinds, long durationMs) implements OnLinks {
     public HoldMessages {
       links = Collections.unmodifiableSet(new TreeSet<>(links));
       kinds = Collections.unmodifiableSet(new TreeSet<>(kinds));
+    }
+
+    @Override
+    public LinkEffect effect() {
+      return LinkEffect.CUT;
     }
   }
 
@@ -225,6 +273,11 @@ public sealed interface NemesisCommand extends Command {
     /** A message that has not been held cannot be released. */
     public static final List<MessageAction> ACTIONS =
         List.of(MessageAction.DROP, MessageAction.HOLD, MessageAction.DUPLICATE);
+
+    @Override
+    public Set<Link> affectedLinks(Set<NodeId> members) {
+      return Set.of(new Link(from, to));
+    }
   }
 
   /**
@@ -233,30 +286,15 @@ public sealed interface NemesisCommand extends Command {
    * @param message its id in the fact {@code messages-in-flight}
    */
   @JsonTypeName("act-on-message")
-  record ActOnMessage(long message, MessageAction action) implements Inject {
-    @Override
-    public long durationMs() {
-      return 0;
-    }
-  }
+  record ActOnMessage(long message, MessageAction action) implements Inject {}
 
   /** Makes a leader a follower of the same term, as if it had discovered another leader. */
   @JsonTypeName("step-down")
-  record StepDown(NodeId node) implements Inject {
-    @Override
-    public long durationMs() {
-      return 0;
-    }
-  }
+  record StepDown(NodeId node) implements Inject {}
 
   /** Makes a node start an election now, without pre-votes (§5.2). */
   @JsonTypeName("force-election")
-  record ForceElection(NodeId node) implements Inject {
-    @Override
-    public long durationMs() {
-      return 0;
-    }
-  }
+  record ForceElection(NodeId node) implements Inject {}
 
   /**
    * Makes the leader step down and two nodes start elections together, while votes between their
@@ -268,7 +306,13 @@ public sealed interface NemesisCommand extends Command {
 
   /** Makes every new leader step down again. */
   @JsonTypeName("flap-leader")
-  record FlapLeader(long periodMs, long durationMs) implements Inject {}
+  record FlapLeader(long periodMs, long durationMs) implements Inject {
+
+    @Override
+    public Arguments shown() {
+      return Arguments.NONE.with("period", Duration.ofMillis(periodMs));
+    }
+  }
 
   /** Adds load to the workload at this rate. */
   @JsonTypeName("load-burst")
@@ -318,6 +362,16 @@ public sealed interface NemesisCommand extends Command {
     public LinkEffect effect() {
       return LinkEffect.NONE.withDelay(delayMs, jitterMs, DelayShape.UNIFORM);
     }
+
+    @Override
+    public Set<Link> affectedLinks(Set<NodeId> members) {
+      return LinkShapes.between(Set.of(NodeId.CLIENT), members);
+    }
+
+    @Override
+    public Arguments shown() {
+      return Arguments.NONE.with("effect", effect());
+    }
   }
 
   /**
@@ -343,11 +397,6 @@ public sealed interface NemesisCommand extends Command {
   record DamageFiles(NodeId node, FileDamage damage, long index, int bits, boolean evenIfLast)
       implements Inject {
     public static final long NEWEST = -1;
-
-    @Override
-    public long durationMs() {
-      return 0;
-    }
   }
 
   /**
@@ -357,12 +406,7 @@ public sealed interface NemesisCommand extends Command {
    * @param evenIfLast whether fewer than a majority of intact copies may remain
    */
   @JsonTypeName("wipe-disk")
-  record WipeDisk(NodeId node, boolean evenIfLast) implements Inject {
-    @Override
-    public long durationMs() {
-      return 0;
-    }
-  }
+  record WipeDisk(NodeId node, boolean evenIfLast) implements Inject {}
 
   /**
    * Changes a value in the memory of one replica, without a log entry.
@@ -386,11 +430,6 @@ public sealed interface NemesisCommand extends Command {
     public static ChangeState ofPrice(NodeId node, boolean evenIfLast) {
       return new ChangeState(node, "price", evenIfLast, "100");
     }
-
-    @Override
-    public long durationMs() {
-      return 0;
-    }
   }
 
   /**
@@ -403,11 +442,6 @@ public sealed interface NemesisCommand extends Command {
   record ApplyWrongly(NodeId node, boolean evenIfLast, @Nullable String key) implements Inject {
     public ApplyWrongly(NodeId node, boolean evenIfLast) {
       this(node, evenIfLast, null);
-    }
-
-    @Override
-    public long durationMs() {
-      return 0;
     }
   }
 

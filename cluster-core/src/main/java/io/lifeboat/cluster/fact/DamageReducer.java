@@ -38,7 +38,7 @@ final class DamageReducer {
   }
 
   static KnownDamage onFault(KnownDamage known, Fact.FaultChanged f, long at) {
-    if (!InjectedDamage.isCausedBy(f.fault())) {
+    if (!f.fault().isDamage()) {
       return known;
     }
     KnownDamage.OpenFault before = known.faults().get(f.id());

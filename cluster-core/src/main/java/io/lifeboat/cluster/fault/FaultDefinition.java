@@ -7,7 +7,7 @@ import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.refusal.rules.NodeRules;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The half of a fault that needs no cluster, for the layers below {@code nemesis} and for the
  * console. Every fault extends {@code nemesis.Fault}, which adds the injection.
  *
- * @param <C> its command: {@code InjectFault}, unless it was released with a record of its own
+ * @param <C> its command
  */
 public abstract class FaultDefinition<C extends NemesisCommand.Inject> implements CommandType {
   private final FaultDescription described;
@@ -28,16 +28,12 @@ public abstract class FaultDefinition<C extends NemesisCommand.Inject> implement
   /**
    * Starts a description.
    *
-   * @param word the name of its step, and the end of its message keys
+   * @param record its name in JSON is also the name of the step, and the end of the message keys
+   * @param kind how facts name the fault while it is active
    */
-  protected static FaultDescription.Builder describe(String word, Targets targets) {
-    return new FaultDescription.Builder(word, targets);
-  }
-
-  /** Starts the description of a fault that was released as a hazard. */
-  protected static FaultDescription.Builder describe(Hazard hazard) {
-    return describe(hazard.word(), Targets.NODE)
-        .releasedAs(NemesisCommand.CauseHazard.class, hazard.fault());
+  protected static FaultDescription.Builder describe(
+      Class<? extends NemesisCommand.Inject> record, Targets targets, FaultKind kind) {
+    return new FaultDescription.Builder(record, targets, kind);
   }
 
   public final FaultDescription described() {

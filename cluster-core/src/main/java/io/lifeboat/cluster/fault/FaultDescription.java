@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.fault;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description;
@@ -8,10 +9,8 @@ import io.lifeboat.cluster.command.Description.Family;
 import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.model.FaultKind;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +29,7 @@ public record FaultDescription(
     @Nullable CommandKind undo,
     @Nullable Defect defect,
     @Nullable String diagnosis,
+    boolean isDrafted,
     int huntWeight) {
 
   public FaultDescription {
@@ -56,17 +56,11 @@ public record FaultDescription(
     MEMORY
   }
 
-  /** How facts name it while it is active. */
-  public String kindWord() {
-    return kind == FaultKind.OTHER ? word : kind.word();
-  }
-
-  /** Collects a description. Everything but the word and the targets is optional. */
+  /** Collects a description. Every part that a method sets is optional. */
   public static final class Builder {
-    private final String word;
+    private final Class<? extends Command> type;
     private final Targets targets;
-    private Class<? extends Command> type = NemesisCommand.InjectFault.class;
-    private FaultKind kind = FaultKind.OTHER;
+    private final FaultKind kind;
     private @Nullable Family family;
     private List<Parameter> parameters = List.of();
     private List<Precondition> preconditions = List.of();
@@ -78,19 +72,16 @@ public record FaultDescription(
     private @Nullable CommandKind undo;
     private @Nullable Defect defect;
     private @Nullable String diagnosis;
+    private boolean isDrafted = true;
     private int huntWeight = 1;
 
-    Builder(String word, Targets targets) {
-      this.word = word;
+    Builder(Class<? extends Command> type, Targets targets, FaultKind kind) {
+      this.type = type;
+      this.kind = kind;
+      this.defect =
+          kind.damagesMemory() ? Defect.MEMORY : kind.damagesFiles() ? Defect.FILES : null;
       this.targets = targets;
       this.harm = targets.isNode() ? Harm.DISTURBS_NODES : Harm.DISTURBS_SERVICE;
-    }
-
-    /** Only for a fault that was released with its own record and kind. Recordings have them. */
-    public Builder releasedAs(Class<? extends NemesisCommand.Inject> record, FaultKind recorded) {
-      type = record;
-      kind = recorded;
-      return this;
     }
 
     /** Its group in the form. Without one, the form does not offer it. */
@@ -152,15 +143,21 @@ public record FaultDescription(
       return this;
     }
 
-    /** A drill then counts the replica as lost until it is repaired. */
-    public Builder damages(Defect part) {
-      defect = part;
+    /** Its damage is in the database, whose hash shows it. Otherwise its kind says where it is. */
+    public Builder damagesStore() {
+      defect = Defect.STORE;
       return this;
     }
 
     /** The right answer in a drill: the word of a {@code MalfunctionKind}. */
     public Builder diagnosedAs(String malfunction) {
       diagnosis = malfunction;
+      return this;
+    }
+
+    /** A drill that is drafted from a recording leaves it out. */
+    public Builder notDrafted() {
+      isDrafted = false;
       return this;
     }
 
@@ -171,13 +168,10 @@ public record FaultDescription(
     }
 
     FaultDescription build() {
-      List<Precondition> all = new ArrayList<>(preconditions);
-      if (needs.contains(FaultCapability.OWN_CODE)) {
-        all.add(Precondition.EMBEDDED); // its released name
-      }
-      Description command = new Description(type, targets, family, parameters, all, effect);
+      Description command =
+          new Description(type, targets, family, parameters, preconditions, effect);
       return new FaultDescription(
-          word,
+          type.getAnnotation(JsonTypeName.class).value(),
           command,
           kind,
           needs,
@@ -187,6 +181,7 @@ public record FaultDescription(
           undo,
           defect,
           diagnosis,
+          isDrafted,
           huntWeight);
     }
   }

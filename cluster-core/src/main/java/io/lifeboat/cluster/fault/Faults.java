@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.model.FaultKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 public final class Faults {
   /** In the order of {@code META-INF/services}. */
   public static final List<FaultDefinition<?>> ALL =
-      CommandType.faults().stream().<FaultDefinition<?>>map(FaultDefinition.class::cast).toList();
+      CommandType.all().stream()
+          .filter(FaultDefinition.class::isInstance)
+          .<FaultDefinition<?>>map(FaultDefinition.class::cast)
+          .toList();
 
   private static final Map<String, FaultDefinition<?>> BY_WORD =
       Maps.uniqueIndex(ALL, FaultDefinition::word);
@@ -27,7 +31,7 @@ public final class Faults {
     return Optional.ofNullable(BY_WORD.get(word));
   }
 
-  /** Empty for a command that is no fault, or one that this version does not have. */
+  /** Empty for a command that is no fault. */
   @SuppressWarnings("unchecked") // the command's record is the one that this fault describes
   public static Optional<FaultDefinition<NemesisCommand.Inject>> of(Command command) {
     return named(CommandType.of(command).word())
@@ -38,12 +42,17 @@ public final class Faults {
     return of(command).map(FaultDefinition::described);
   }
 
-  /** The first fault that facts name by this word. All of them have the same remedy. */
-  public static Optional<FaultDescription> describeActive(String kindWord) {
+  public static boolean isDamage(Command command) {
+    return describe(command).filter(fault -> fault.kind().isDamage()).isPresent();
+  }
+
+  /** The first fault of this kind. All of them have the same remedy. */
+  public static FaultDescription describeActive(FaultKind kind) {
     return ALL.stream()
         .map(FaultDefinition::described)
-        .filter(fault -> fault.kindWord().equals(kindWord))
-        .findFirst();
+        .filter(fault -> fault.kind() == kind)
+        .findFirst()
+        .orElseThrow();
   }
 
   /**

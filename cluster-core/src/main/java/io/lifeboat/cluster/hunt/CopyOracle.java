@@ -1,8 +1,9 @@
 package io.lifeboat.cluster.hunt;
 
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.FaultKind;
@@ -16,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -42,8 +42,8 @@ final class CopyOracle {
     long atMs = record.atMicros() / 1_000;
     boolean automatic = Oracles.isAutomatic(record);
     switch (record.fact()) {
-      case Fact.CommandRequested f ->
-          unconfirmedTarget(f.command()).ifPresent(node -> unconfirmed.put(f.id(), node));
+      case Fact.CommandRequested f when isUnconfirmedDamage(f.command()) ->
+          unconfirmed.put(f.id(), Arguments.of(f.command()).node());
       case Fact.FaultChanged f when f.phase() == FaultPhase.INJECTING -> {
         NodeId node = unconfirmed.remove(record.cause());
         if (node != null) {
@@ -69,14 +69,9 @@ final class CopyOracle {
     copies.accept(record.fact());
   }
 
-  private static Optional<NodeId> unconfirmedTarget(Command command) {
-    return switch (command) {
-      case NemesisCommand.DamageFiles c when !c.evenIfLast() -> Optional.of(c.node());
-      case NemesisCommand.WipeDisk c when !c.evenIfLast() -> Optional.of(c.node());
-      case NemesisCommand.ChangeState c when !c.evenIfLast() -> Optional.of(c.node());
-      case NemesisCommand.ApplyWrongly c when !c.evenIfLast() -> Optional.of(c.node());
-      default -> Optional.empty();
-    };
+  private static boolean isUnconfirmedDamage(Command command) {
+    return CommandType.of(command).description().hasEvenIfLast()
+        && !Arguments.of(command).isTrue(Arguments.EVEN_IF_LAST);
   }
 
   private void checkDamage(NodeId node, FaultKind fault, long atMs) {

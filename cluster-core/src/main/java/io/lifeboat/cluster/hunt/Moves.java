@@ -19,7 +19,6 @@ import static io.lifeboat.cluster.hunt.Move.Family.SWITCHES;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
-import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.fault.FaultDefinition;
@@ -95,40 +94,40 @@ final class Moves {
         new Move(
             "recover-quorum", RECOVERIES, 1, NOTHING, draft -> MajorityLoss.draw(draft, () -> {})),
         new Move("start-with-flags", CRASHES, 2, start, Moves::startWithFlags),
-        fault(CommandKind.KILL, CRASHES, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)),
-        fault(CommandKind.FREEZE, CRASHES, ELECTION),
+        fault("kill", CRASHES, List.of(EventKind.NODE_STARTED, EventKind.VOTE_GRANTED)),
+        fault("freeze", CRASHES, ELECTION),
         move(CommandKind.RESTART, CRASHES, 2, start, draft -> draft.randomMs(0, 200)),
         move(CommandKind.ROLLING_RESTART, CRASHES, 1, ELECTION),
         electionMove("step-down", weightOf("step-down"), PlanDraft::leader),
         electionMove("force-election", weightOf("force-election"), PlanDraft::pickFollower),
         electionMove("transfer-leadership", 3, PlanDraft::pickFollower),
-        fault(CommandKind.SPLIT_VOTE, ELECTIONS, ELECTION),
-        fault(CommandKind.FLAP_LEADER, ELECTIONS, ELECTION, draft -> 200 + draft.randomMs(0, 200)));
+        fault("split-vote", ELECTIONS, ELECTION),
+        fault("flap-leader", ELECTIONS, ELECTION, draft -> 200 + draft.randomMs(0, 200)));
   }
 
   private static List<Move> environmentMoves() {
     return List.of(
-        fault(CommandKind.LOSE_HOST, SURROUNDINGS, ELECTION),
-        fault(CommandKind.EXHAUST_MEMORY, SURROUNDINGS, ELECTION),
-        fault(CommandKind.FILL_DISK, SURROUNDINGS, ELECTION),
-        fault(CommandKind.SKEW_CLOCK, SURROUNDINGS, ELECTION),
-        fault(CommandKind.EXPIRE_CERTIFICATE, SURROUNDINGS, ELECTION, _ -> 0),
-        fault(CommandKind.REPLACE_KEY, SURROUNDINGS, ELECTION),
-        fault(CommandKind.STRANGER, SURROUNDINGS, ELECTION),
+        fault("lose-host", SURROUNDINGS, ELECTION),
+        fault("exhaust-memory", SURROUNDINGS, ELECTION),
+        fault("fill-disk", SURROUNDINGS, ELECTION),
+        fault("skew-clock", SURROUNDINGS, ELECTION),
+        fault("expire-certificate", SURROUNDINGS, ELECTION, _ -> 0),
+        fault("replace-key", SURROUNDINGS, ELECTION),
+        fault("stranger", SURROUNDINGS, ELECTION),
         episode("refuse-connections", SURROUNDINGS, ELECTION, Moves::refuseConnections),
-        fault(CommandKind.SMALL_QUOTA, SURROUNDINGS, ELECTION),
+        fault("small-quota", SURROUNDINGS, ELECTION),
         episode(
             "corrupt-store", SURROUNDINGS, REPAIR, draft -> damageStore(draft, "corrupt-store")),
         episode("tear-store", SURROUNDINGS, REPAIR, draft -> damageStore(draft, "tear-store")),
-        fault(CommandKind.SLOW_DISK, SURROUNDINGS, ELECTION, draft -> draft.randomMs(10, 200)),
+        fault("slow-disk", SURROUNDINGS, ELECTION, draft -> draft.randomMs(10, 200)),
         move(CommandKind.RENEW_CERTIFICATES, SURROUNDINGS, 1, NOTHING));
   }
 
   private static List<Move> linkMoves() {
     return List.of(
-        fault(CommandKind.ISOLATE, PARTITIONS, ELECTION),
-        fault(CommandKind.BRIDGE, PARTITIONS, ELECTION),
-        fault(CommandKind.MAJORITIES_RING, PARTITIONS, ELECTION),
+        fault("isolate", PARTITIONS, ELECTION),
+        fault("bridge", PARTITIONS, ELECTION),
+        fault("majorities-ring", PARTITIONS, ELECTION),
         episode("partition", PARTITIONS, ELECTION, Moves::partition),
         new Move("heal-all", PARTITIONS, 1, NOTHING, Moves::healAndRearm),
         new Move(
@@ -182,8 +181,8 @@ final class Moves {
             LOAD,
             NOTHING,
             draft -> draft.addStep("overload", DURATION, draft.randomMs(50, 200))),
-        fault(CommandKind.HOT_KEY, LOAD, NOTHING, draft -> draft.dice.between(50, 100)),
-        fault(CommandKind.SLOW_CLIENT, LOAD, NOTHING, draft -> draft.randomMs(10, 100)),
+        fault("hot-key", LOAD, NOTHING, draft -> draft.dice.between(50, 100)),
+        fault("slow-client", LOAD, NOTHING, draft -> draft.randomMs(10, 100)),
         loadMove("workload", Moves::changeWorkload),
         loadMove("client-write", Moves::write),
         loadMove("client-read", draft -> draft.addStep("client-read", "key", key(draft))),
@@ -208,28 +207,25 @@ final class Moves {
     return new Move(fault, family, weightOf(fault), causes, draw);
   }
 
-  private static Move fault(CommandKind kind, Move.Family family, List<EventKind> causes) {
-    return move(kind, family, weightOf(kind.word()), causes);
+  private static Move fault(String word, Move.Family family, List<EventKind> causes) {
+    return move(Faults.named(word).orElseThrow(), family, weightOf(word), causes);
   }
 
   private static Move fault(
-      CommandKind kind,
-      Move.Family family,
-      List<EventKind> causes,
-      ToIntFunction<PlanDraft> value) {
-    return move(kind, family, weightOf(kind.word()), causes, value);
+      String word, Move.Family family, List<EventKind> causes, ToIntFunction<PlanDraft> value) {
+    return move(Faults.named(word).orElseThrow(), family, weightOf(word), causes, value);
   }
 
   /** The step as it is described: with a target and a duration if it takes them. */
   private static Move move(
-      CommandKind kind, Move.Family family, int weight, List<EventKind> causes) {
+      CommandType kind, Move.Family family, int weight, List<EventKind> causes) {
     return new Move(
         kind.word(), family, weight, causes, draft -> addStep(draft, kind, List.of(), _ -> 0));
   }
 
   /** The same, and draws the value of its first parameter. */
   private static Move move(
-      CommandKind kind,
+      CommandType kind,
       Move.Family family,
       int weight,
       List<EventKind> causes,
@@ -244,11 +240,11 @@ final class Moves {
   }
 
   /** The move of a fault that is not listed above. Its numbers are at most the usual ones. */
-  static Move defaultMove(CommandType kind) {
+  static Move defaultMove(FaultDefinition<?> kind) {
     Description description = kind.description();
     return new Move(
         kind.word(),
-        description.requires(Precondition.INTACT_MAJORITY) ? DAMAGE : SURROUNDINGS,
+        kind.described().kind().isDamage() ? DAMAGE : SURROUNDINGS,
         weightOf(kind.word()),
         ELECTION,
         draft ->

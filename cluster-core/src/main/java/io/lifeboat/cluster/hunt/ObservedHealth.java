@@ -10,7 +10,6 @@ import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SwitchPosition;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,15 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class ObservedHealth {
   private static final long MINUTE_MICROS = 60_000_000;
   private static final int FLAPPING_ELECTIONS = 3;
-
-  /** The state of nodes and copies tells what is left of these. */
-  private static final Set<FaultKind> NODE_FAULTS =
-      EnumSet.of(
-          FaultKind.KILL,
-          FaultKind.FILES,
-          FaultKind.WIPED_DISK,
-          FaultKind.STATE,
-          FaultKind.WRONG_APPLY);
 
   /** These must end once the cluster serves and no fault is in force. */
   private static final Set<String> PASSING_ALARMS =
@@ -99,7 +89,8 @@ public final class ObservedHealth {
       case Fact.QuotaUsed f -> quota = f;
       case Fact.SpaceAlarm f -> outOfSpace = f.raised();
       case Fact.StoreAlarm f -> set(storeAlarms, f.type() + " " + f.subject(), f.raised());
-      case Fact.FaultChanged f when !NODE_FAULTS.contains(f.fault()) ->
+      // The state of nodes and copies tells what is left of a kill or of damage.
+      case Fact.FaultChanged f when f.fault() != FaultKind.KILL && !f.fault().isDamage() ->
           set(inForce, Json.externalName(f.fault()) + " " + f.id(), f.phase().isActive());
       case Fact.DegradeSwitchChanged f ->
           set(inForce, Json.externalName(f.name()), f.position() != SwitchPosition.AUTO);

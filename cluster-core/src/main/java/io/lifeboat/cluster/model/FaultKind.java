@@ -37,7 +37,7 @@ public enum FaultKind {
   WIPED_DISK,
   /** A node's writes to its disk are delayed. */
   SLOW_DISK,
-  /** The kinds from here to {@link #QUOTA} are described in {@link Hazard}. */
+
   MEMORY,
   DISK,
   CLOCK,
@@ -49,9 +49,20 @@ public enum FaultKind {
   /** A node's process gets the processor only for moments. */
   STARVED_HOST,
   /** A client writes so much that the store grows towards its quota. */
-  GROWTH,
-  /** Stands for all other faults. Their facts have a name that tells them apart. */
-  OTHER;
+  GROWTH;
+
+  /** Whether it leaves a replica's data wrong until a repair, although the fault has ended. */
+  public boolean isDamage() {
+    return damagesFiles() || damagesMemory();
+  }
+
+  public boolean damagesFiles() {
+    return this == FILES || this == WIPED_DISK;
+  }
+
+  public boolean damagesMemory() {
+    return this == STATE || this == WRONG_APPLY;
+  }
 
   /** The end of its message keys, such as "slow-disk". */
   public String word() {

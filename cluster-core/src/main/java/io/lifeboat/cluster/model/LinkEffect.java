@@ -102,4 +102,9 @@ public record LinkEffect(
     return new LinkEffect(
         cut, delayMs, jitterMs, shape, lossPercent, duplicatePercent, percent, ms, bytesPerSecond);
   }
+
+  /** Whether no message arrives. */
+  public boolean losesAll() {
+    return cut || lossPercent >= 100;
+  }
 }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * One fault in the ledger.
  *
- * @param kindWord tells the faults of the kind {@link FaultKind#OTHER} apart
  * @param cause the command that injected it
  * @param sinceMicros when it was injected, on the clock of the facts
  * @param expiresAtMicros when it reverts automatically, on the clock of the facts, or null
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 public record ActiveFault(
     String id,
     FaultKind kind,
-    String kindWord,
     List<NodeId> targets,
     FaultPhase phase,
     CommandId cause,
@@ -29,7 +27,7 @@ public record ActiveFault(
     @Nullable Long expiresAtMicros) {
 
   ActiveFault withPhase(FaultPhase next) {
-    return new ActiveFault(id, kind, kindWord, targets, next, cause, sinceMicros, expiresAtMicros);
+    return new ActiveFault(id, kind, targets, next, cause, sinceMicros, expiresAtMicros);
   }
 
   /** The fact that reports its current phase. */
@@ -44,7 +42,6 @@ public record ActiveFault(
         phase,
         remaining,
         text,
-        Objects.requireNonNullElse(evidence, Phrase.EMPTY),
-        kind == FaultKind.OTHER ? kindWord : null);
+        Objects.requireNonNullElse(evidence, Phrase.EMPTY));
   }
 }

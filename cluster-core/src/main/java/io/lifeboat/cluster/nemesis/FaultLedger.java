@@ -29,14 +29,8 @@ public final class FaultLedger {
     Long expires = durationMs > 0 ? nowMicros + durationMs * 1_000 : null;
     ActiveFault fault =
         new ActiveFault(
-            id,
-            type.kind(),
-            type.kindWord(),
-            List.copyOf(targets),
-            FaultPhase.INJECTING,
-            cause,
-            nowMicros,
-            expires);
+            id, type.kind(), List.copyOf(targets), FaultPhase.INJECTING, cause, nowMicros, expires);
+
     active.put(id, fault);
     return fault;
   }

@@ -164,7 +164,7 @@ public final class FaultLifecycle {
   /** Whether this fault is active on the node, or anywhere if that is null. */
   public boolean isActive(FaultDescription type, @Nullable NodeId node) {
     return ledger.all().stream()
-        .filter(fault -> fault.kindWord().equals(type.kindWord()))
+        .filter(fault -> fault.kind() == type.kind())
         .anyMatch(fault -> node == null || fault.targets().contains(node));
   }
 

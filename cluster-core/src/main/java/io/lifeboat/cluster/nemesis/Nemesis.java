@@ -3,7 +3,6 @@ package io.lifeboat.cluster.nemesis;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.degradation.gateway.Gateway;
@@ -13,7 +12,6 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
-import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SecurityPolicy;
 import io.lifeboat.cluster.node.SilentProcessMonitor;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
@@ -83,10 +81,7 @@ public final class Nemesis {
   }
 
   CompletableFuture<Outcome> inject(CommandId id, NemesisCommand.Inject command) {
-    if (!(Faults.of(command).orElse(null) instanceof Fault<NemesisCommand.Inject> fault)) {
-      String word = ((NemesisCommand.InjectFault) command).fault();
-      return Outcomes.fail(FailReason.BAD_ARGUMENT, Explanation.UNKNOWN_FAULT, word);
-    }
+    var fault = (Fault<NemesisCommand.Inject>) Faults.of(command).orElseThrow();
     FaultContext context = new FaultContext(this, fault.described(), id, command);
     NodeId node = fault.description().targets().isNode() ? context.node() : null;
     if (fault.description().requires(Description.Precondition.TLS) && !parts.hasTls()) {

@@ -11,17 +11,8 @@ import io.lifeboat.cluster.model.NodeId;
  */
 public record InjectedDamage(FaultKind kind, NodeId node, long atMicros) {
 
-  /** Whether a fault of this kind leaves damage. */
-  public static boolean isCausedBy(FaultKind kind) {
-    return kind == FaultKind.FILES || kind == FaultKind.WIPED_DISK || isInMemory(kind);
-  }
-
   /** Whether the damage is in memory and not in files. */
   public boolean isInMemory() {
-    return isInMemory(kind);
-  }
-
-  private static boolean isInMemory(FaultKind kind) {
-    return kind == FaultKind.STATE || kind == FaultKind.WRONG_APPLY;
+    return kind.damagesMemory();
   }
 }

@@ -4,13 +4,10 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.Actor;
-import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
-import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.Link;
@@ -111,19 +108,13 @@ final class CommandAudit {
     if (actor == Actor.OPERATOR && access.name() != null) {
       fields.put("name", access.name());
     }
-    String record = command.getClass().getAnnotation(JsonTypeName.class).value();
-    fields.put(
-        "command",
-        command instanceof NemesisCommand.InjectFault ? CommandType.of(command).word() : record);
+    fields.put("command", command.getClass().getAnnotation(JsonTypeName.class).value());
     fields.put("arguments", arguments(command));
     return fields;
   }
 
   /** Includes only nodes, numbers and fixed words, because user input may hold secrets or names. */
   private static Map<String, Object> arguments(Command command) {
-    if (command instanceof NemesisCommand.InjectFault) {
-      return Arguments.of(command).values();
-    }
     Map<String, Object> arguments = new LinkedHashMap<>();
     for (RecordComponent component : command.getClass().getRecordComponents()) {
       try {

@@ -2,8 +2,9 @@ package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.KeyLimits;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.format.Alternatives;
 import io.lifeboat.cluster.format.Property;
@@ -63,9 +64,12 @@ final class ClientSteps {
   private static Kind overloadKind() {
     Kind described =
         DescribedSteps.of(
-            CommandKind.OVERLOAD, List.of(RETRIES, SEARCHES), ClientSteps::readClients);
+            CommandType.of(NemesisCommand.Overload.class),
+            List.of(RETRIES, SEARCHES),
+            ClientSteps::readClients);
     return new Kind(
-        parametersAnd(CommandKind.OVERLOAD, RETRIES, StepFields.DURATION, SEARCHES),
+        parametersAnd(
+            CommandType.of(NemesisCommand.Overload.class), RETRIES, StepFields.DURATION, SEARCHES),
         described.reader());
   }
 
@@ -80,12 +84,14 @@ final class ClientSteps {
   /** An endless burst would keep the load from stopping. */
   private static Kind burstKind() {
     Property<?> duration = Property.of(Arguments.DURATION, StepFields.DURATION.shape());
-    Kind described = DescribedSteps.of(CommandKind.LOAD_BURST);
-    return new Kind(parametersAnd(CommandKind.LOAD_BURST, duration), described.reader())
+    Kind described = DescribedSteps.of(CommandType.of(NemesisCommand.LoadBurst.class));
+    return new Kind(
+            parametersAnd(CommandType.of(NemesisCommand.LoadBurst.class), duration),
+            described.reader())
         .checking((step, _) -> step.required(duration.name(), FileError.NUMBER_FOR_BURST.of()));
   }
 
-  private static List<Property<?>> parametersAnd(CommandKind kind, Property<?>... others) {
+  private static List<Property<?>> parametersAnd(CommandType kind, Property<?>... others) {
     return Stream.concat(
             DescribedSteps.parameterFields(kind.description()).stream(), Stream.of(others))
         .toList();

@@ -9,7 +9,6 @@ import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
-import io.lifeboat.cluster.scenario.StepAction.Verb;
 import io.lifeboat.cluster.scenario.StepKinds.Context;
 import io.lifeboat.cluster.scenario.StepKinds.Kind;
 import io.lifeboat.cluster.scenario.Target.ByRole;
@@ -19,7 +18,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives a step from the description of its command: target, parameters and duration. */
@@ -101,14 +99,7 @@ final class DescribedSteps {
     if (kind == CommandKind.RESTART && numbers.values().get(PAUSE) instanceof Number pause) {
       return new StepAction.Restart(target, pause.longValue());
     }
-    // Programs that read a parsed step expect a verb wherever there is one.
-    return Stream.of(Verb.values())
-        .filter(verb -> verb.kind == kind)
-        .<StepAction>map(verb -> new StepAction.OnNodes(verb, target, durationMs))
-        .findFirst()
-        .orElse(
-            new StepAction.OnEach(
-                target, node -> kind.create(arguments.with(Arguments.NODE, node))));
+    return new StepAction.OnNodes(kind, target, arguments);
   }
 
   static Arguments readParameters(Description description, ObjectReader step, Context context) {
@@ -135,12 +126,11 @@ final class DescribedSteps {
   }
 
   private static TargetParser.Field targetField(CommandType kind) {
-    return switch (kind) {
-      case CommandKind.STEP_DOWN, CommandKind.FORCE_ELECTION ->
-          StepFields.target(Target.RUNNING).optional();
-      case CommandKind.BRIDGE -> StepFields.target(Target.ONE_RUNNING);
-      case CommandKind.TRANSFER_LEADERSHIP -> StepFields.target(EnumSet.of(ByRole.FOLLOWER));
-      case CommandKind.REPAIR_RECORDS -> StepFields.target(Target.DOWN);
+    return switch (kind.word()) {
+      case "step-down", "force-election" -> StepFields.target(Target.RUNNING).optional();
+      case "bridge" -> StepFields.target(Target.ONE_RUNNING);
+      case "transfer-leadership" -> StepFields.target(EnumSet.of(ByRole.FOLLOWER));
+      case "repair-records" -> StepFields.target(Target.DOWN);
       default -> StepFields.target(roles(kind.description()));
     };
   }
@@ -148,11 +138,11 @@ final class DescribedSteps {
   private static Target readTarget(CommandType kind, ObjectReader step, Context context) {
     TargetParser.Field field = targetField(kind);
     if (!field.property().isRequired() && !step.has(field.property())) {
-      return new Target(List.of(kind == CommandKind.STEP_DOWN ? ByRole.LEADER : ByRole.FOLLOWER));
+      return new Target(List.of(kind.word().equals("step-down") ? ByRole.LEADER : ByRole.FOLLOWER));
     }
     Target target = context.readTarget(step, field);
     Located.Place place = step.place(field.property());
-    if (target.selectors().size() > 1 && kind == CommandKind.BRIDGE) {
+    if (target.selectors().size() > 1 && kind.word().equals("bridge")) {
       step.report(place, FileError.ONE_NODE.of(), FileError.ONE_NAME_OR_ROLE.of());
     } else if (target.selectors().size() > 1 && kind == CommandKind.TRANSFER_LEADERSHIP) {
       step.report(place, FileError.ONE_NEW_LEADER.of(), FileError.ONE_NAME_OR.of("\"follower\""));

@@ -10,8 +10,7 @@ import static io.lifeboat.cluster.scenario.Target.ByRole.REST;
 
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.command.Arguments;
-import io.lifeboat.cluster.command.CommandKind;
-import io.lifeboat.cluster.command.Description;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.format.Alternatives;
 import io.lifeboat.cluster.format.Property;
@@ -53,9 +52,11 @@ final class LinkSteps {
   private static final Property<Shape.Flag> IS_CUT = Property.flag("cut", false);
   private static final Property<Shape.Words<DelayShape>> SHAPE =
       Property.constant("shape", DelayShape.UNIFORM);
-  private static final Description DISTURBANCE = CommandKind.DISTURB_LINKS.description();
+  private static final CommandType DISTURBANCE = CommandType.of(NemesisCommand.DisturbLinks.class);
   private static final List<Property<?>> EFFECTS =
-      Stream.concat(Stream.of(IS_CUT, SHAPE), DescribedSteps.parameterFields(DISTURBANCE).stream())
+      Stream.concat(
+              Stream.of(IS_CUT, SHAPE),
+              DescribedSteps.parameterFields(DISTURBANCE.description()).stream())
           .toList();
   private static final TargetParser.Field SENDER =
       TargetParser.Field.of("from", Target.ONE_RUNNING, true);
@@ -69,11 +70,12 @@ final class LinkSteps {
   static final Kind PARTITION =
       new Kind(List.of(GROUPS, StepFields.DURATION), LinkSteps::parsePartition);
   static final Kind RING =
-      DescribedSteps.of(CommandKind.MAJORITIES_RING).checking(LinkSteps::checkRing);
+      DescribedSteps.of(CommandType.of(NemesisCommand.MajoritiesRing.class))
+          .checking(LinkSteps::checkRing);
   static final Kind DISTURB = new Kind(fields(BOTH, EFFECTS), LinkSteps::parseDisturb);
-  static final Kind CUT =
-      linkKind(CommandKind.DISTURB_LINKS, Arguments.NONE.with("effect", LinkEffect.CUT));
-  static final Kind HOLD = linkKind(CommandKind.HOLD_MESSAGES, Arguments.NONE);
+  static final Kind CUT = linkKind(DISTURBANCE, Arguments.NONE.with("effect", LinkEffect.CUT));
+  static final Kind HOLD =
+      linkKind(CommandType.of(NemesisCommand.HoldMessages.class), Arguments.NONE);
   static final Kind CATCH =
       new Kind(
           List.of(SENDER.property(), RECEIVER.property(), KIND, ACTION, StepFields.DURATION),
@@ -89,7 +91,7 @@ final class LinkSteps {
     return fields;
   }
 
-  private static Kind linkKind(CommandKind command, Arguments effect) {
+  private static Kind linkKind(CommandType command, Arguments effect) {
     return new Kind(
         fields(ONE_WAY, List.of()),
         (step, context) -> parseLinks(command, effect, ONE_WAY, step, context));
@@ -120,14 +122,14 @@ final class LinkSteps {
           Alternatives.anyOf(EFFECTS.stream().map(Property::name).toList()));
     }
     Arguments effect =
-        DescribedSteps.readParameters(DISTURBANCE, step, context)
+        DescribedSteps.readParameters(DISTURBANCE.description(), step, context)
             .with(IS_CUT.name(), step.yesOrNo(IS_CUT))
             .with(SHAPE.name(), step.word(SHAPE));
-    return parseLinks(CommandKind.DISTURB_LINKS, effect, BOTH, step, context);
+    return parseLinks(DISTURBANCE, effect, BOTH, step, context);
   }
 
   private static StepAction parseLinks(
-      CommandKind command,
+      CommandType command,
       Arguments effect,
       Property<Shape.Flag> both,
       ObjectReader step,

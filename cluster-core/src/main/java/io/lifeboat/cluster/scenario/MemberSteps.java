@@ -2,6 +2,8 @@ package io.lifeboat.cluster.scenario;
 
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.command.Arguments;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
@@ -44,7 +46,7 @@ final class MemberSteps {
         context.removed.addAll(context.names);
       }
     }
-    return new StepAction.OnNodes(StepAction.Verb.REMOVE, target, 0);
+    return new StepAction.OnNodes(CommandKind.REMOVE_NODE, target, Arguments.NONE);
   }
 
   private static StepAction parseReplace(ObjectReader step, Context context) {
@@ -63,7 +65,7 @@ final class MemberSteps {
     context.names.stream()
         .filter(name -> !survivor.selectors().contains(new Target.Named(new NodeId(name))))
         .forEach(context.removed::add);
-    return new StepAction.OnEach(survivor, OperatorCommand.RecoverQuorum::new);
+    return new StepAction.OnNodes(CommandKind.RECOVER_QUORUM, survivor, Arguments.NONE);
   }
 
   private static NodeId parseNewNode(ObjectReader step, Property<?> field, Context context) {

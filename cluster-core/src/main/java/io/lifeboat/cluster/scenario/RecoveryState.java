@@ -129,8 +129,7 @@ final class RecoveryState {
   private void recordDamage(Fact fact) {
     switch (fact) {
       case Fact.FaultChanged fault
-          when (fault.fault() == FaultKind.FILES || fault.fault() == FaultKind.WIPED_DISK)
-              && fault.phase() == FaultPhase.VERIFIED ->
+          when fault.fault().damagesFiles() && fault.phase() == FaultPhase.VERIFIED ->
           damaged.addAll(fault.targets());
       case Fact.RepairChanged repair when repair.phase() == RepairPhase.COMPLETED ->
           damaged.remove(repair.node());

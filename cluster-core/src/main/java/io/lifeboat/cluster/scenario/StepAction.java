@@ -1,7 +1,8 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
@@ -18,7 +19,7 @@ public sealed interface StepAction {
   default List<Target> targets() {
     return switch (this) {
       case OnNodes on -> List.of(on.target());
-      case OnEach on -> List.of(on.target());
+
       case Restart restart -> List.of(restart.target());
       case Partition cut -> List.of(cut.groupA(), cut.groupB());
       case OnLinks on -> on.to() == null ? List.of(on.from()) : List.of(on.from(), on.to());
@@ -37,12 +38,11 @@ public sealed interface StepAction {
   }
 
   /** One command for each chosen node. */
-  record OnNodes(Verb verb, Target target, long durationMs) implements StepAction {}
-
-  /**
-   * One command for each chosen node, for commands with more parameters than a node and a duration.
-   */
-  record OnEach(Target target, Function<NodeId, Command> command) implements StepAction {}
+  record OnNodes(CommandType kind, Target target, Arguments arguments) implements StepAction {
+    public Command command(NodeId node) {
+      return kind.create(arguments.with(Arguments.NODE, node));
+    }
+  }
 
   /** Stops each chosen node and starts it again {@code pauseMs} later. */
   record Restart(Target target, long pauseMs) implements StepAction {}
@@ -72,31 +72,4 @@ public sealed interface StepAction {
 
   /** A command without a target. */
   record Fixed(Command command) implements StepAction {}
-
-  /** The actions of {@link OnNodes}. A new command needs none, because it uses {@link OnEach}. */
-  enum Verb {
-    KILL(CommandKind.KILL),
-    FREEZE(CommandKind.FREEZE),
-    ISOLATE(CommandKind.ISOLATE),
-    UNFREEZE(CommandKind.UNFREEZE),
-    REJOIN(CommandKind.REJOIN),
-    START(CommandKind.START),
-    STOP(CommandKind.STOP),
-    TRANSFER_LEADERSHIP(CommandKind.TRANSFER_LEADERSHIP),
-    BRIDGE(CommandKind.BRIDGE),
-    STEP_DOWN(CommandKind.STEP_DOWN),
-    FORCE_ELECTION(CommandKind.FORCE_ELECTION),
-    REMOVE(CommandKind.REMOVE_NODE),
-    COMPACT(CommandKind.COMPACT);
-
-    final CommandKind kind;
-
-    Verb(CommandKind kind) {
-      this.kind = kind;
-    }
-
-    public Command command(NodeId node, long durationMs) {
-      return kind.createUsual(node, durationMs);
-    }
-  }
 }

@@ -2,7 +2,6 @@ package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.format.Mistakes;
@@ -69,8 +68,7 @@ public final class StepKinds {
   private static Map<String, Kind> kinds() {
     Map<String, Kind> kinds = new LinkedHashMap<>();
     for (CommandType command : CommandType.all()) {
-      Kind kind =
-          command instanceof CommandKind constant ? kindOf(constant) : DescribedSteps.of(command);
+      Kind kind = kindOf(command);
       if (kind != null) {
         kinds.put(command.word(), kind);
       }
@@ -85,39 +83,39 @@ public final class StepKinds {
   }
 
   /** Null for a command that only the console gives. */
-  private static @Nullable Kind kindOf(CommandKind command) {
-    return switch (command) {
-      case ACT_ON_MESSAGE, FIND_KEYS, INSPECT_LOG, INSPECT_RECORDS, LOGBOOK, FAULT -> null;
-      case START_WITH_FLAGS -> DescribedSteps.of(command, FLAGS, StepKinds::parseFlags);
-      case PARTITION -> LinkSteps.PARTITION;
-      case MAJORITIES_RING -> LinkSteps.RING;
-      case DISTURB_LINKS -> LinkSteps.DISTURB;
-      case HOLD_MESSAGES -> LinkSteps.HOLD;
-      case CATCH_MESSAGE -> LinkSteps.CATCH;
-      case ADD_NODE -> MemberSteps.ADD;
-      case REMOVE_NODE -> MemberSteps.REMOVE;
-      case REPLACE_NODE -> MemberSteps.REPLACE;
-      case RECOVER_QUORUM -> MemberSteps.RECOVER_QUORUM;
-      case LOAD_BURST -> ClientSteps.BURST;
-      case OVERLOAD -> ClientSteps.OVERLOAD;
-      case WORKLOAD -> ClientSteps.WORKLOAD;
-      case CLIENT_WRITE -> ClientSteps.WRITE;
-      case CLIENT_READ -> ClientSteps.READ;
-      case LOCAL_READ -> ClientSteps.LOCAL_READ;
-      case DAMAGE_FILES -> DescribedSteps.of(command, DAMAGE, step -> step.word(DAMAGE));
-      case CHANGE_STATE -> DescribedSteps.of(command, KEY, step -> parseKey(step, ""));
-      case APPLY_WRONGLY -> DescribedSteps.of(command, KEY, step -> parseKey(step, null));
-      case VERIFY_BACKUP -> backupKind(OperatorCommand.VerifyBackup::new);
-      case RESTORE -> backupKind(OperatorCommand.RestoreBackup::new);
-      case REVERT -> new Kind(List.of(STEP), StepKinds::parseRevert);
-      case HEAL_ALL ->
+  private static @Nullable Kind kindOf(CommandType command) {
+    return switch (command.word()) {
+      case "act-on-message", "find-keys", "inspect-log", "inspect-records", "logbook" -> null;
+      case "start-with-flags" -> DescribedSteps.of(command, FLAGS, StepKinds::parseFlags);
+      case "partition" -> LinkSteps.PARTITION;
+      case "majorities-ring" -> LinkSteps.RING;
+      case "disturb-links" -> LinkSteps.DISTURB;
+      case "hold-messages" -> LinkSteps.HOLD;
+      case "catch-message" -> LinkSteps.CATCH;
+      case "add-node" -> MemberSteps.ADD;
+      case "remove-node" -> MemberSteps.REMOVE;
+      case "replace-node" -> MemberSteps.REPLACE;
+      case "recover-quorum" -> MemberSteps.RECOVER_QUORUM;
+      case "load-burst" -> ClientSteps.BURST;
+      case "overload" -> ClientSteps.OVERLOAD;
+      case "workload" -> ClientSteps.WORKLOAD;
+      case "client-write" -> ClientSteps.WRITE;
+      case "client-read" -> ClientSteps.READ;
+      case "local-read" -> ClientSteps.LOCAL_READ;
+      case "damage-files" -> DescribedSteps.of(command, DAMAGE, step -> step.word(DAMAGE));
+      case "change-state" -> DescribedSteps.of(command, KEY, step -> parseKey(step, ""));
+      case "apply-wrongly" -> DescribedSteps.of(command, KEY, step -> parseKey(step, null));
+      case "verify-backup" -> backupKind(OperatorCommand.VerifyBackup::new);
+      case "restore" -> backupKind(OperatorCommand.RestoreBackup::new);
+      case "revert" -> new Kind(List.of(STEP), StepKinds::parseRevert);
+      case "heal-all" ->
           DescribedSteps.of(
               command, StepFields.REASON, step -> StepFields.readReason(step, "scenario"));
-      case SWITCH -> SwitchSteps.SET;
-      case FORCE_SWITCH -> SwitchSteps.FORCE;
-      case CHOOSE_LEVEL -> SwitchSteps.CHOOSE_LEVEL;
-      case ACTIVATE_POLICY -> PolicyStep.ACTIVATE;
-      case SET_TOLERANCE -> DescribedSteps.of(command, LEVEL, step -> step.word(LEVEL));
+      case "switch" -> SwitchSteps.SET;
+      case "force-switch" -> SwitchSteps.FORCE;
+      case "choose-level" -> SwitchSteps.CHOOSE_LEVEL;
+      case "activate-policy" -> PolicyStep.ACTIVATE;
+      case "set-tolerance" -> DescribedSteps.of(command, LEVEL, step -> step.word(LEVEL));
       default -> DescribedSteps.of(command);
     };
   }

@@ -46,9 +46,7 @@ public record StepOrder(
    */
   public static StepOrder of(StepAction action, Finder finder) {
     return switch (action) {
-      case StepAction.OnNodes on ->
-          forEachNode(on.target(), node -> on.verb().command(node, on.durationMs()), finder);
-      case StepAction.OnEach on -> forEachNode(on.target(), on.command(), finder);
+      case StepAction.OnNodes on -> forEachNode(on.target(), on::command, finder);
       case StepAction.Restart restart ->
           forEachNode(
               restart.target(),

@@ -2,7 +2,6 @@ package io.lifeboat.cluster.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import java.lang.reflect.RecordComponent;
@@ -13,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class CommandKindTest {
   private static final NodeId N2 = NodeId.of(2);
@@ -21,29 +20,33 @@ class CommandKindTest {
   @Test
   void everyCommandIsDescribed() {
     Set<Class<?>> described =
-        Stream.of(CommandKind.values())
+        CommandType.all().stream()
             .flatMap(kind -> records(kind.description().type()))
             .collect(Collectors.toSet());
 
     assertThat(described).isEqualTo(records(Command.class).collect(Collectors.toSet()));
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void everyHazardIsDescribed(Hazard hazard) {
-    CommandKind kind = CommandKind.of(hazard);
-
-    assertThat(kind.createUsual(N2, 5))
-        .isEqualTo(new NemesisCommand.CauseHazard(N2, hazard, hazard.usualSeconds(), 5));
-    assertThat(kind.description().requires(Description.Precondition.TLS))
-        .isEqualTo(hazard.needsSecurity());
+  @Test
+  void faultsAreListedAmongTheCommandsThatEndThem() {
+    assertThat(CommandType.all())
+        .map(CommandType::word)
+        .startsWith("kill", "stop", "start")
+        .containsSequence("rolling-restart", "freeze", "unfreeze", "slow-disk", "isolate", "rejoin")
+        .containsSequence("act-on-message", "transfer-leadership", "step-down")
+        .containsSequence("flap-leader", "add-node")
+        .containsSequence("hot-key", "workload")
+        .containsSequence("apply-wrongly", "compact")
+        .containsSequence("grow-store", "renew-certificates");
   }
 
   @ParameterizedTest
-  @EnumSource
-  void parametersAreComponentsWithValidDefaults(CommandKind kind) {
+  @MethodSource("io.lifeboat.cluster.command.CommandType#all")
+  void parametersAreComponentsWithValidDefaults(CommandType kind) {
     Class<?> type =
-        kind == CommandKind.DISTURB_LINKS ? LinkEffect.class : kind.description().type();
+        kind.description().type() == NemesisCommand.DisturbLinks.class
+            ? LinkEffect.class
+            : kind.description().type();
     for (Parameter parameter : kind.description().parameters()) {
       assertThat(type.getRecordComponents())
           .extracting(RecordComponent::getName)
@@ -54,13 +57,13 @@ class CommandKindTest {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void commandsOnNodesHaveNode(CommandKind kind) {
+  @MethodSource("io.lifeboat.cluster.command.CommandType#all")
+  void commandsOnNodesHaveNode(CommandType kind) {
     if (kind.description().targets().isNode()) {
       Command command =
           kind.create(Arguments.NONE.with(Arguments.NODE, N2).with("flags", List.of()));
 
-      assertThat(CommandKind.of(command)).isEqualTo(kind);
+      assertThat(CommandType.of(command)).isEqualTo(kind);
       assertThat(Arguments.of(command).node()).isEqualTo(N2);
       assertThat(kind.create(Arguments.of(command))).isEqualTo(command);
     }

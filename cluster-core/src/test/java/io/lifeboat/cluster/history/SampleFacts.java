@@ -18,7 +18,6 @@ import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.JudgementLimit;
@@ -47,7 +46,6 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.TroubleSign;
 import io.lifeboat.cluster.model.WorkloadSettings;
-import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -166,7 +164,7 @@ public final class SampleFacts {
         new Fact.CommandRequested(new CommandId("c90"), new OperatorCommand.RenewCertificates()));
     facts.add(
         new Fact.CommandRequested(
-            new CommandId("c91"), new NemesisCommand.CauseHazard(N1, Hazard.SKEW_CLOCK, 7_200, 0)));
+            new CommandId("c91"), new NemesisCommand.SkewClock(N1, 7_200, 0)));
     facts.add(new Fact.RecordWithheld(N1, 50));
     facts.add(new Fact.NodeAnswering(N3, false));
     facts.add(new Fact.DiskLatency(N1, true, 1_002));
@@ -235,20 +233,17 @@ public final class SampleFacts {
     facts.add(new Fact.MaintenanceObserved(N2, Maintenance.SNAPSHOT));
     facts.add(new Fact.CommandRequested(new CommandId("c95"), new NemesisCommand.DeleteWal(N2)));
     facts.add(new Fact.ElectionTimer(N2, 741, 480));
-    facts.add(
-        new Fact.CommandRequested(
-            new CommandId("c96"),
-            new NemesisCommand.InjectFault("flood", N2, Map.of("rate", 2.5), false, 900)));
-    facts.add(
-        new Fact.FaultChanged(
-            "f2",
-            FaultKind.OTHER,
-            List.of(N2),
-            FaultPhase.RUNNING,
-            900L,
-            null,
-            Phrase.EMPTY,
-            "flood"));
+    List.of(
+            new NemesisCommand.LoseHost(N2, 900),
+            new NemesisCommand.ExhaustMemory(N2, 0),
+            new NemesisCommand.FillDisk(N2, 0),
+            new NemesisCommand.ExpireCertificate(N2, 30, 0),
+            new NemesisCommand.ReplaceKey(N2, 0),
+            new NemesisCommand.Stranger(N2, 0),
+            new NemesisCommand.RefuseConnections(N2, 0),
+            new NemesisCommand.SmallQuota(N2, 0),
+            new NemesisCommand.CorruptStore(N2, 0))
+        .forEach(fault -> facts.add(new Fact.CommandRequested(new CommandId("c96"), fault)));
     facts.add(new Fact.RevisionSetBack(203, 3));
     facts.add(new Fact.SnapshotsChecked(false));
     facts.add(new Fact.MachineBusy(400, 1_000));

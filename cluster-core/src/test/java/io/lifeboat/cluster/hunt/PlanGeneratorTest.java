@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.CommandType;
+import io.lifeboat.cluster.fault.FaultDefinition;
 import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
@@ -58,9 +59,9 @@ class PlanGeneratorTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"sample-fault", "slow-disk", "wipe-disk", "overload", "slow-client", "split-vote"})
+      strings = {"starve-host", "slow-disk", "wipe-disk", "overload", "slow-client", "split-vote"})
   void faultWithoutItsOwnMoveIsDrawnFromItsDescription(String word) {
-    CommandType kind = CommandType.named(word).orElseThrow();
+    FaultDefinition<?> kind = Faults.named(word).orElseThrow();
     for (int seed = 0; seed < 20; seed++) {
       PlanDraft draft = new PlanDraft(new Dice(seed), 3, false, false, 300);
       Moves.defaultMove(kind).draw().accept(draft);

@@ -2,7 +2,8 @@ package io.lifeboat.cluster.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
@@ -41,7 +42,7 @@ class DamagedReplicasTest {
 
   private static boolean canDamage(DamagedReplicas copies, NodeId node, ClusterState cluster) {
     return Refusals.of(
-            CommandKind.WIPE_DISK.createUsual(node, 0),
+            CommandType.of(NemesisCommand.WipeDisk.class).createUsual(node, 0),
             cluster.with(KnownDamage.NONE.withDistrusted(copies.damagedOrLeaving())))
         .isEmpty();
   }

@@ -1,7 +1,6 @@
 package io.lifeboat.cluster.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.google.common.reflect.ClassPath;
 import io.lifeboat.cluster.command.AccessRole;
@@ -10,6 +9,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.CommandType;
+import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -108,7 +108,6 @@ public class FaultsTest {
 
     assertThat(Faults.ALL.stream().map(fault -> fault.getClass().getName()))
         .as("META-INF/services/" + CommandType.class.getName())
-        .contains(SampleFault.class.getName())
         .containsExactlyInAnyOrderElementsOf(classes);
   }
 
@@ -142,7 +141,7 @@ public class FaultsTest {
   @MethodSource("faults")
   void faultsThatFactsNameAlikeHaveTheSameRemedy(FaultDefinition<?> fault) {
     FaultDescription own = fault.described();
-    FaultDescription first = Faults.describeActive(own.kindWord()).orElseThrow();
+    FaultDescription first = Faults.describeActive(own.kind());
 
     assertThat(first.kind()).isEqualTo(own.kind());
     assertThat(first.harm()).isEqualTo(own.harm());
@@ -150,14 +149,41 @@ public class FaultsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = "OTHER", mode = EnumSource.Mode.EXCLUDE)
-  void everyReleasedKindHasAFault(FaultKind kind) {
-    assertThat(Faults.describeActive(kind.word()).map(FaultDescription::kind)).contains(kind);
+  @EnumSource
+  void everyKindHasAFault(FaultKind kind) {
+    assertThat(Faults.describeActive(kind).kind()).isEqualTo(kind);
+  }
+
+  @Test
+  void damageIsWhatLeavesAReplicaWrong() {
+    assertThat(commands().filter(Faults::isDamage))
+        .map(command ->
+            CommandType.of(command).word() + " " + Faults.describe(command).orElseThrow().defect())
+        .containsExactlyInAnyOrder(
+            "damage-files FILES",
+            "delete-wal FILES",
+            "wipe-disk STORE",
+            "corrupt-store STORE",
+            "tear-store STORE",
+            "change-state MEMORY",
+            "apply-wrongly MEMORY");
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
+  void faultThatCutsLinksNamesThem(FaultDefinition<?> fault) {
+    Set<NodeId> members = Set.of(NodeId.of(1), N2, NodeId.of(3), NodeId.of(4), NodeId.of(5));
+    Command command = usualCommand(fault);
+
+    assertThat(command.affectedLinks(members)).containsAll(command.cutLinks(members));
+    if (fault.description().effect() == Description.Effect.CUTS_LINKS) {
+      assertThat(command.affectedLinks(members)).isNotEmpty();
+    }
   }
 
   @Test
   void enginesOfferAFaultByTheCapabilitiesThatItNeeds() {
-    Command command = new SampleFault().createUsual(N2, 0);
+    Command command = new NemesisCommand.ApplyWrongly(N2, false);
 
     assertThat(NotOffered.by(EngineKind.ATOMIX, command)).isEmpty();
     assertThat(NotOffered.by(EngineKind.PAXOS, command)).isEmpty();
@@ -168,7 +194,7 @@ public class FaultsTest {
   void preconditionsRefuseAFaultWithoutRulesOfItsOwn() {
     ClusterState notStarted = ClusterState.of(Algorithm.RAFT, List.of(N2));
     ClusterState started = notStarted.next(new Fact.NodeStarted(N2, 0, 0), 1);
-    Command command = new SampleFault().createUsual(N2, 0);
+    Command command = new NemesisCommand.SlowDisk(N2, 20, 0);
 
     assertThat(Refusals.of(command, notStarted).map(Outcome.Fail::reason))
         .contains(FailReason.WRONG_STATE);
@@ -176,26 +202,15 @@ public class FaultsTest {
   }
 
   @Test
-  void mistypedParameterIsNotReadAsZero() {
-    var command = (NemesisCommand.InjectFault) new SampleFault().createUsual(N2, 0);
-
-    assertThat(command.whole("delayMs")).isEqualTo(20);
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> command.whole("delay"))
-        .withMessage("sample-fault has no parameter delay, but [delayMs]");
-  }
-
-  @Test
   void scenarioStepFollowsFromTheDescription() throws BadScenarioException {
     String json =
         """
         {"name": "x", "durationMs": 900, "checks": [{"name": "recovers"}],
-         "steps": [{"do": "sample-fault", "target": "n2", "delayMs": 7, "durationMs": 500}]}
+         "steps": [{"do": "slow-disk", "target": "n2", "delayMs": 7, "durationMs": 500}]}
         """;
     StepAction action = ScenarioParser.parse("x.json", json).steps().getFirst().action();
 
     assertThat(StepOrder.of(action, (_, _) -> List.of(N2)).commands())
-        .containsExactly(
-            new NemesisCommand.InjectFault("sample-fault", N2, Map.of("delayMs", 7.0), false, 500));
+        .containsExactly(new NemesisCommand.SlowDisk(N2, 7, 500));
   }
 }

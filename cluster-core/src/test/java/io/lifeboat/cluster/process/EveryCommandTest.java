@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -15,9 +15,9 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.FaultPhase;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageAction;
@@ -96,10 +96,12 @@ class EveryCommandTest {
   }
 
   private void refuseValuesOutOfRange() {
-    for (CommandKind kind : CommandKind.values()) {
+    for (CommandType kind : CommandType.all()) {
       // A link effect cannot even be created with such a value.
       List<Parameter> parameters =
-          kind == CommandKind.DISTURB_LINKS ? List.of() : kind.description().parameters();
+          kind.description().type() == NemesisCommand.DisturbLinks.class
+              ? List.of()
+              : kind.description().parameters();
       for (Parameter parameter : parameters) {
         Command command =
             kind.create(
@@ -162,9 +164,18 @@ class EveryCommandTest {
   private void secure() {
     give(() -> new SwitchCommand.SetTolerance(ToleranceLevel.HIGH));
     // Refused connections show only after a restart: see RefusedConnectionsTest.
-    for (Hazard hazard : EnumSet.complementOf(EnumSet.of(Hazard.REFUSE_CONNECTIONS))) {
-      inject(
-          () -> new NemesisCommand.CauseHazard(run.follower(), hazard, hazard.usualSeconds(), 0));
+    for (String word :
+        List.of(
+            "lose-host",
+            "exhaust-memory",
+            "fill-disk",
+            "skew-clock",
+            "expire-certificate",
+            "replace-key",
+            "stranger",
+            "small-quota",
+            "corrupt-store")) {
+      inject(() -> Faults.named(word).orElseThrow().createUsual(run.follower(), 0));
     }
     give(OperatorCommand.RenewCertificates::new);
   }

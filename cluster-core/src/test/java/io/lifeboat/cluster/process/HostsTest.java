@@ -7,7 +7,6 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
@@ -36,7 +35,7 @@ class HostsTest {
       Host lost = hosts.hosting().of(second).orElseThrow();
       ProcessHandle process = run.process(second);
       ProcessHandle agent = process.parent().orElseThrow();
-      run.ok(new NemesisCommand.CauseHazard(second, Hazard.LOSE_HOST, 0, 0));
+      run.ok(new NemesisCommand.LoseHost(second, 0));
       process.onExit().join();
       assertThatThrownBy(
               () -> new Socket(lost.address(), lost.basePort() + second.number()).close())

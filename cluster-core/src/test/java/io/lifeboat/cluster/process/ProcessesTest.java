@@ -11,7 +11,6 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Host;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
@@ -115,7 +114,7 @@ class ProcessesTest {
                 .withSize(1)
                 .withAlgorithm(Algorithm.PAXOS)
                 .withHosting(Hosting.on(List.of(host))))) {
-      run.ok(new NemesisCommand.CauseHazard(NodeId.of(1), Hazard.FILL_DISK, 0, 0));
+      run.ok(new NemesisCommand.FillDisk(NodeId.of(1), 0));
       run.facts.await(Fact.NodeDied.class, any -> true);
 
       run.ok(new NemesisCommand.HealAll(""));
@@ -130,7 +129,7 @@ class ProcessesTest {
     List<String> agent = JavaCommand.of(Agent.class, "agent", 160 << 20);
     Hosting hosting =
         Hosting.on(List.of(new Host("a", "127.0.0.1", freePort() - 1, agent, List.of())));
-    NemesisCommand stranger = new NemesisCommand.CauseHazard(NodeId.of(1), Hazard.STRANGER, 0, 0);
+    NemesisCommand stranger = new NemesisCommand.Stranger(NodeId.of(1), 0);
     String refusal = Explanation.STRANGER_REFUSED.with(NodeId.of(1));
 
     try (Driven run =

@@ -9,7 +9,6 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.runtime.FactWatch;
@@ -37,7 +36,7 @@ class RefusedConnectionsTest {
   private static void refuseAndRestart(Algorithm algorithm, Placement placement) {
     try (Driven run = Driven.three(algorithm, placement)) {
       NodeId node = run.follower();
-      run.ok(new NemesisCommand.CauseHazard(node, Hazard.REFUSE_CONNECTIONS, 0, 0));
+      run.ok(new NemesisCommand.RefuseConnections(node, 0));
       run.eventually(() -> new OperatorCommand.LocalRead(node, "k"));
       assertThat(run.facts.all(Fact.LinkCut.class)).isEmpty();
 

@@ -12,7 +12,6 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.CertificateInfo;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -54,8 +53,7 @@ class SecureClusterTest {
           .nodes()
           .forEach(node ->
               run.cluster.submit(
-                  new NemesisCommand.CauseHazard(node, Hazard.EXPIRE_CERTIFICATE, 1, 0),
-                  Actor.INSTRUCTOR));
+                  new NemesisCommand.ExpireCertificate(node, 1, 0), Actor.INSTRUCTOR));
       run.facts.await(Fact.ConnectionRefused.class, f -> f.reason() == RefusalReason.EXPIRED);
       run.facts.awaitAfter(before, Fact.SteppedDown.class, f -> true);
       run.ok(new OperatorCommand.RenewCertificates());

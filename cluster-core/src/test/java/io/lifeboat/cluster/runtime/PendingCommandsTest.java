@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand;
@@ -118,14 +117,15 @@ class PendingCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "STEP_DOWN, true",
-    "FILL_DISK, true",
-    "KILL, false",
-    "LOSE_HOST, false",
-    "SMALL_QUOTA, false"
+    "step-down, true",
+    "fill-disk, true",
+    "kill, false",
+    "lose-host, false",
+    "small-quota, false"
   })
-  void faultOutlivesItsNodeIfItEndsThatNodeItself(CommandKind kind, boolean endsWithNode) {
-    open.track(C1, kind.createUsual(N1, 0), 3, new CompletableFuture<>());
+  void faultOutlivesItsNodeIfItEndsThatNodeItself(String fault, boolean endsWithNode) {
+    open.track(
+        C1, Faults.named(fault).orElseThrow().createUsual(N1, 0), 3, new CompletableFuture<>());
     open.onNodeTerminated(N1);
     pass(Duration.ZERO);
 

@@ -11,7 +11,6 @@ import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchPosition;
 import java.nio.file.Path;
@@ -132,7 +131,7 @@ class WrongReplicaClusterTest {
     running.insistOn(new OperatorCommand.CompareReplicas());
     if (running.cluster.config().engine().isExternal()) {
       running.facts.await(Fact.KeysObserved.class, _ -> true);
-      running.carryOut(new NemesisCommand.CauseHazard(wrong, Hazard.CORRUPT_STORE, 0, 0));
+      running.carryOut(new NemesisCommand.CorruptStore(wrong, 0));
     } else {
       running.carryOut(new NemesisCommand.ApplyWrongly(wrong, false, KEY));
       running.awaitWrite(KEY, "123");

@@ -3,15 +3,17 @@ package io.lifeboat.cluster.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.scenario.StepAction.Verb;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,28 +26,29 @@ class InFlightCommandsTest {
   @Test
   void startWaitsForStopOfSameNode() {
     requested(new OperatorCommand.StopNode(N2));
-    assertThat(waits(Verb.START, new Target.Named(N2))).isTrue();
-    assertThat(waits(Verb.START, Target.ByRole.ALL_STOPPED)).isTrue();
-    assertThat(waits(Verb.START, Target.ByRole.KILLED)).isTrue();
-    assertThat(waits(Verb.START, new Target.Named(NodeId.of(3)))).isFalse();
+    assertThat(waits(CommandKind.START, new Target.Named(N2))).isTrue();
+    assertThat(waits(CommandKind.START, Target.ByRole.ALL_STOPPED)).isTrue();
+    assertThat(waits(CommandKind.START, Target.ByRole.KILLED)).isTrue();
+    assertThat(waits(CommandKind.START, new Target.Named(NodeId.of(3)))).isFalse();
     completed();
-    assertThat(waits(Verb.START, new Target.Named(N2))).isFalse();
-    assertThat(waits(Verb.START, Target.ByRole.ALL_STOPPED)).isFalse();
+    assertThat(waits(CommandKind.START, new Target.Named(N2))).isFalse();
+    assertThat(waits(CommandKind.START, Target.ByRole.ALL_STOPPED)).isFalse();
   }
 
   @Test
   void faultNeitherWaitsNorBlocks() {
     requested(new OperatorCommand.StopNode(N2));
-    assertThat(waits(Verb.KILL, new Target.Named(N2))).isFalse();
+    assertThat(waits(CommandType.of(NemesisCommand.KillNode.class), new Target.Named(N2)))
+        .isFalse();
     completed();
     requested(new NemesisCommand.KillNode(N2, 0));
-    assertThat(waits(Verb.START, new Target.Named(N2))).isFalse();
+    assertThat(waits(CommandKind.START, new Target.Named(N2))).isFalse();
   }
 
   @Test
   void serializesMembershipChangesAndBackupAccess() {
     requested(new OperatorCommand.AddNode(NodeId.of(4)));
-    assertThat(waits(Verb.REMOVE, new Target.Named(N2))).isTrue();
+    assertThat(waits(CommandKind.REMOVE_NODE, new Target.Named(N2))).isTrue();
     assertThat(waits(new OperatorCommand.AddNode(NodeId.of(5)))).isTrue();
     assertThat(waits(new OperatorCommand.RestoreBackup("latest"))).isFalse();
     completed();
@@ -66,8 +69,9 @@ class InFlightCommandsTest {
     assertThat(commands.busyNodes()).as("its facts came first").isEmpty();
   }
 
-  private boolean waits(Verb verb, Target.Selector selector) {
-    return commands.isBlocking(new StepAction.OnNodes(verb, new Target(List.of(selector)), 0));
+  private boolean waits(CommandType kind, Target.Selector selector) {
+    return commands.isBlocking(
+        new StepAction.OnNodes(kind, new Target(List.of(selector)), Arguments.NONE));
   }
 
   private boolean waits(Command command) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.checker.SafetyProperty;
+import io.lifeboat.cluster.command.Arguments;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
@@ -140,9 +142,9 @@ class ScenarioParserTest {
     assertThat(steps.get(2).action())
         .isEqualTo(
             new StepAction.OnNodes(
-                StepAction.Verb.STOP,
+                CommandKind.STOP,
                 new Target(List.of(new Target.Named(NodeId.of(1)), Target.ByRole.FOLLOWER)),
-                0));
+                Arguments.NONE.with(Arguments.EVEN_IF_LAST, false).with(Arguments.DURATION, 0L)));
     assertThat(steps.get(8).action())
         .isEqualTo(
             new StepAction.Partition(

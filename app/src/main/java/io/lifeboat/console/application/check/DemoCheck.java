@@ -26,12 +26,7 @@ final class DemoCheck {
           Demo.Condition.CONGESTED,
           Demo.Condition.DEGRADED);
 
-  private static final Set<StepAction.Verb> TAKING =
-      EnumSet.of(
-          StepAction.Verb.KILL,
-          StepAction.Verb.STOP,
-          StepAction.Verb.FREEZE,
-          StepAction.Verb.ISOLATE);
+  private static final Set<String> TAKING = Set.of("kill", "stop", "freeze", "isolate");
 
   private DemoCheck() {}
 
@@ -74,7 +69,7 @@ final class DemoCheck {
   private static boolean onlyTakesAFollower(List<Step> steps) {
     return steps.size() == 1
         && steps.getFirst().action() instanceof StepAction.OnNodes on
-        && TAKING.contains(on.verb())
+        && TAKING.contains(on.kind().word())
         && on.target().selectors().equals(List.of(Target.ByRole.FOLLOWER));
   }
 }

@@ -101,7 +101,6 @@ final class CommandCheck {
               ? refused(FailReason.NO_LEADER, FactsMsg.CANNOT_NO_LEADER)
               : ALLOWED;
       case TLS -> requireTls(state);
-      case EMBEDDED -> ALLOWED; // an external engine does not offer the command
     };
   }
 
@@ -134,8 +133,7 @@ final class CommandCheck {
   private static Availability checkNemesisRules(NemesisCommand command, ConsoleState state) {
     return switch (command) {
       case NemesisCommand.IsolateNode c -> LinkChecks.checkIsolate(c.node(), state);
-      case NemesisCommand.DisturbLinks c -> LinkChecks.checkKinds(c.links(), c.kinds());
-      case NemesisCommand.HoldMessages c -> LinkChecks.checkKinds(c.links(), c.kinds());
+      case NemesisCommand.OnLinks c -> LinkChecks.checkKinds(c.links(), c.kinds());
       case NemesisCommand.CatchMessage c ->
           LinkChecks.checkKinds(Set.of(new Link(c.from(), c.to())), Set.of(c.kind()));
       case NemesisCommand.ActOnMessage c -> LinkChecks.checkMessageAction(c, state);

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * that hears nothing from its leader waits between one and two election timeouts (§5.2).
  */
 final class LinkPreview {
-  private static final double PERCENT = 100;
   private static final Set<MessageKind> LIFE_SIGNS =
       EnumSet.of(MessageKind.APPEND, MessageKind.HEARTBEAT);
   private static final Set<MessageKind> VOTES = EnumSet.of(MessageKind.POLL, MessageKind.VOTE);
@@ -44,7 +43,7 @@ final class LinkPreview {
     if (kinds.isEmpty() || kinds.containsAll(LIFE_SIGNS)) {
       return effectOnHeartbeats(leader, followers, effect, state);
     }
-    return kinds.contains(MessageKind.APPEND) && isTotalLoss(effect)
+    return kinds.contains(MessageKind.APPEND) && effect.losesAll()
         ? effectOnReplication(leader, followers, state.topology())
         : null;
   }
@@ -53,10 +52,6 @@ final class LinkPreview {
     boolean byKind = kinds.equals(Set.of(MessageKind.CLIENT));
     return byKind
         || links.stream().allMatch(link -> link.from().isClient() || link.to().isClient());
-  }
-
-  static boolean isTotalLoss(LinkEffect effect) {
-    return effect.cut() || effect.lossPercent() >= PERCENT;
   }
 
   private static Set<NodeId> affectedFollowers(
@@ -73,7 +68,7 @@ final class LinkPreview {
 
   private static @Nullable Text effectOnHeartbeats(
       NodeId leader, Set<NodeId> followers, LinkEffect effect, ConsoleState state) {
-    if (isTotalLoss(effect)) {
+    if (effect.losesAll()) {
       return Text.of(CommandMsg.PREVIEW_SILENT, leader, Wording.of(followers));
     }
     int timeout = state.electionTimeoutMs();

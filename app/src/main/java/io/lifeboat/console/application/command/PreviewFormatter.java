@@ -15,7 +15,6 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.degradation.ShopMix;
 import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.Algorithm;
-import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.NodeId;
@@ -69,10 +68,11 @@ final class PreviewFormatter {
         : what;
   }
 
-  /** The preview that needs nothing but the command's own values. */
+  /** The preview that needs nothing but the values that the command supplies. */
   private static Text plain(Command command, List<NodeId> nodes, ConsoleState state) {
     CommandType kind = CommandType.of(command);
-    Text text = new Text(CommandKey.PREVIEW.of(kind.word()), CommandText.arguments(command));
+    List<Object> values = CommandText.format(command.previewed(state.members().all()));
+    Text text = new Text(CommandKey.PREVIEW.of(kind.word()), values);
     if (kind.description().targets() != Targets.NODES) {
       return text;
     }
@@ -139,34 +139,10 @@ final class PreviewFormatter {
           Text.of(CommandMsg.PREVIEW_UNFREEZE_UNSEEN, Wording.of(nodes));
       case NemesisCommand.RejoinNode _ when state.ledger().hidden() ->
           Text.of(CommandMsg.PREVIEW_REJOIN_UNSEEN, Wording.of(nodes));
-      case NemesisCommand.PartitionNodes c ->
-          Text.of(CommandMsg.PREVIEW_PARTITION, Wording.of(c.groupA()), Wording.of(c.groupB()));
-      case NemesisCommand.BridgeNodes c ->
-          Text.of(
-              CommandMsg.PREVIEW_BRIDGE,
-              Wording.of(LinkShapes.lowerHalf(state.members().all(), c.bridge())),
-              Wording.of(LinkShapes.upperHalf(state.members().all(), c.bridge())),
-              c.bridge());
-      case NemesisCommand.MajoritiesRing _ ->
-          Text.of(
-              CommandMsg.PREVIEW_MAJORITIES_RING,
-              LinkShapes.seenInRing(state.members().all().size()),
-              state.members().all().size());
-      case NemesisCommand.DisturbLinks c ->
+      case NemesisCommand.OnLinks c ->
           withConsequence(
-              Text.of(
-                  CommandMsg.PREVIEW_DISTURB,
-                  LinkFormatter.of(c.links()),
-                  LinkFormatter.messages(c.kinds()),
-                  LinkFormatter.of(c.effect())),
+              plain(c, nodes, state),
               LinkPreview.consequence(c.links(), c.kinds(), c.effect(), state));
-      case NemesisCommand.HoldMessages c ->
-          withConsequence(
-              Text.of(
-                  CommandMsg.PREVIEW_HOLD,
-                  LinkFormatter.of(c.links()),
-                  LinkFormatter.messages(c.kinds())),
-              LinkPreview.consequence(c.links(), c.kinds(), LinkEffect.CUT, state));
       case NemesisCommand.CatchMessage c ->
           Text.of(
               switch (c.action()) {
@@ -194,8 +170,6 @@ final class PreviewFormatter {
                   c.operationsPerSecond(),
                   state.workload().operationsPerSecond())
               : Text.of(CommandMsg.PREVIEW_BURST_ALONE, c.operationsPerSecond());
-      case NemesisCommand.SlowClient c ->
-          Text.of(CommandMsg.PREVIEW_SLOW_CLIENT, LinkFormatter.of(c.effect()));
       case NemesisCommand.HotKey c ->
           Text.of(CommandMsg.PREVIEW_HOT_KEY, c.percent(), state.workload().keys());
       case NemesisCommand.DamageFiles c -> DamagePreview.describeDamage(c, state);
@@ -314,7 +288,7 @@ final class PreviewFormatter {
 
   private static Text describeRevert(InjectedFault fault) {
     return Text.of(
-        CommandMsg.PREVIEW_REVERT_OF, FaultKindNames.noun(fault.kindWord(), fault.targets()));
+        CommandMsg.PREVIEW_REVERT_OF, FaultKindNames.noun(fault.kind(), fault.targets()));
   }
 
   private static Text describeOverload(NemesisCommand.Overload load, ConsoleState state) {

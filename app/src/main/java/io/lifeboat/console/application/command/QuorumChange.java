@@ -7,7 +7,6 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.FaultKind;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -63,12 +62,6 @@ record QuorumChange(Effect effect, Topology after) {
       case OperatorCommand.RecoverQuorum c ->
           new QuorumChange(
               Effect.MEMBERS, new Topology(Set.of(c.node()), Set.of(c.node()), topology.cut()));
-      case NemesisCommand.CauseHazard c when c.hazard() == Hazard.LOSE_HOST ->
-          new QuorumChange(Effect.LOSS, state.run().deployment().withoutHostOf(c.node(), topology));
-      // Only the clients of an external engine use TLS.
-      case NemesisCommand.CauseHazard c
-          when c.hazard() == Hazard.EXPIRE_CERTIFICATE && state.run().engine().isExternal() ->
-          new QuorumChange(Effect.NONE, topology);
       case NemesisCommand.RejoinNode c ->
           new QuorumChange(Effect.BACK, afterRejoin(c.node(), topology, state));
       case NemesisCommand.RevertFault c ->
@@ -116,10 +109,17 @@ record QuorumChange(Effect effect, Topology after) {
       case NONE -> new QuorumChange(Effect.NONE, topology);
       case STARTS_NODE -> new QuorumChange(Effect.BACK, topology.withRunning(arguments.node()));
       case STOPS_NODE -> new QuorumChange(Effect.LOSS, topology.withoutRunning(arguments.node()));
+      case STOPS_HOST ->
+          new QuorumChange(
+              Effect.LOSS, state.run().deployment().withoutHostOf(arguments.node(), topology));
       case PAUSES_NODE -> new QuorumChange(Effect.PAUSE, topology.withoutRunning(arguments.node()));
       case ISOLATES_NODE -> new QuorumChange(Effect.LOSS, topology.withIsolated(arguments.node()));
+      case ENDS_TRUST ->
+          state.run().engine().isExternal()
+              ? new QuorumChange(Effect.NONE, topology)
+              : new QuorumChange(Effect.LOSS, topology.withIsolated(arguments.node()));
       case CUTS_LINKS -> {
-        Set<Link> cut = AffectedLinks.cutBy(command, state.members().all());
+        Set<Link> cut = command.cutLinks(state.members().all());
         yield new QuorumChange(
             cut.isEmpty() ? Effect.NONE : Effect.SIDES, topology.withCutLinks(cut));
       }
@@ -155,7 +155,7 @@ record QuorumChange(Effect effect, Topology after) {
         if (command == null) {
           return next;
         }
-        staysCut.addAll(AffectedLinks.cutBy(command, state.members().all()));
+        staysCut.addAll(command.cutLinks(state.members().all()));
       }
     }
     staysCut.retainAll(topology.cut());

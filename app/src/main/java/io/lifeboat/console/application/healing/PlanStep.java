@@ -141,7 +141,7 @@ public record PlanStep(
     return switch (fault.kind()) {
       case PARTITION, BRIDGE, MAJORITIES_RING -> Text.of(PlanMsg.END_PARTITION);
       case OVERLOAD -> Text.of(PlanMsg.END_OVERLOAD);
-      default -> Text.of(PlanMsg.REVERT, FaultKindNames.noun(fault.kindWord(), fault.targets()));
+      default -> Text.of(PlanMsg.REVERT, FaultKindNames.noun(fault.kind(), fault.targets()));
     };
   }
 

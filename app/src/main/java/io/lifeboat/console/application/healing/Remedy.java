@@ -2,13 +2,13 @@ package io.lifeboat.console.application.healing;
 
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.NemesisCommand.CauseHazard;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
+import io.lifeboat.cluster.command.NemesisCommand.LoseHost;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
-import io.lifeboat.cluster.fault.FaultDescription;
 import io.lifeboat.cluster.fault.FaultDescription.Harm;
 import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.DegradeSwitch;
@@ -16,7 +16,6 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchPosition;
-import io.lifeboat.console.application.command.AffectedLinks;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
@@ -112,18 +111,17 @@ record Remedy(Command command, Harm harm, Set<NodeId> nodes, Set<Link> links, Te
     return switch (fault.kind()) {
       case WIPED_DISK -> true;
       case KILL ->
-          !fault.targets().isEmpty()
-              && !(state.commandOf(fault).orElse(null) instanceof CauseHazard);
+          !fault.targets().isEmpty() && !(state.commandOf(fault).orElse(null) instanceof LoseHost);
       default -> false;
     };
   }
 
   private static Remedy of(InjectedFault fault, ConsoleState state) {
+    CommandKind undo = Faults.describeActive(fault.kind()).undo();
     Command end =
-        Faults.describeActive(fault.kindWord())
-            .map(FaultDescription::undo)
-            .map(undo -> undo.createUsual(fault.targets().getFirst(), 0))
-            .orElse(new RevertFault(fault.id()));
+        undo == null
+            ? new RevertFault(fault.id())
+            : undo.createUsual(fault.targets().getFirst(), 0);
     Harm harm = fault.harm();
     boolean isOnNodes = harm == Harm.STOPS_NODES || harm == Harm.DISTURBS_NODES;
     return new Remedy(
@@ -139,7 +137,7 @@ record Remedy(Command command, Harm harm, Set<NodeId> nodes, Set<Link> links, Te
     Set<NodeId> members = state.members().all();
     return state
         .commandOf(fault)
-        .map(command -> AffectedLinks.of(command, members))
+        .map(command -> command.affectedLinks(members))
         .orElseGet(
             () -> LinkShapes.between(fault.targets(), Sets.union(members, Set.of(NodeId.CLIENT))));
   }
@@ -151,8 +149,7 @@ record Remedy(Command command, Harm harm, Set<NodeId> nodes, Set<Link> links, Te
     return switch (fault.kind()) {
       case ISOLATE -> Text.of(PlanMsg.SIGN_ISOLATED, fault.targets().getFirst());
       case FREEZE -> Text.of(PlanMsg.SIGN_SILENT, fault.targets().getFirst());
-      default ->
-          Text.of(PlanMsg.SIGN_FAULT, FaultKindNames.noun(fault.kindWord(), fault.targets()));
+      default -> Text.of(PlanMsg.SIGN_FAULT, FaultKindNames.noun(fault.kind(), fault.targets()));
     };
   }
 

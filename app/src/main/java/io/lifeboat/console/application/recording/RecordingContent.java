@@ -2,6 +2,7 @@ package io.lifeboat.console.application.recording;
 
 import io.lifeboat.cluster.history.HistoryDamagedException.Damage;
 import io.lifeboat.cluster.history.HistoryEnd;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.text.BilingualText;
@@ -28,7 +29,7 @@ record RecordingContent(
     boolean shortOfSpace,
     @Nullable Damage damage) {
 
-  record Fault(String kindWord, List<NodeId> targets) {}
+  record Fault(FaultKind kind, List<NodeId> targets) {}
 
   RecordingSummary toSummary(Path file, long bytes, SideNotes notes, boolean fresh) {
     return new RecordingSummary(
@@ -42,9 +43,7 @@ record RecordingContent(
         seed,
         leaderChanges,
         faults,
-        firstFault == null
-            ? null
-            : FaultKindNames.noun(firstFault.kindWord(), firstFault.targets()),
+        firstFault == null ? null : FaultKindNames.noun(firstFault.kind(), firstFault.targets()),
         bookmarks + notes.bookmarkCount(),
         hasNotes,
         drill,

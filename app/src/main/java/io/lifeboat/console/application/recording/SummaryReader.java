@@ -178,7 +178,7 @@ public final class SummaryReader {
       case Fact.FaultChanged f -> {
         if (f.phase() == FaultPhase.INJECTING) {
           faults++;
-          firstFault = firstFault == null ? new Fault(f.kindWord(), f.targets()) : firstFault;
+          firstFault = firstFault == null ? new Fault(f.fault(), f.targets()) : firstFault;
         }
       }
       case Fact.CommandRequested f -> {

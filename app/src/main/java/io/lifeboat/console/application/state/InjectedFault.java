@@ -13,13 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * An active fault.
  *
- * @param kindWord tells the faults of the kind {@link FaultKind#OTHER} apart
  * @param expiresAtMicros when it reverts automatically, on the fact clock; null for never
  */
 public record InjectedFault(
     String id,
     FaultKind kind,
-    String kindWord,
     List<NodeId> targets,
     FaultPhase phase,
     long sinceMicros,
@@ -30,10 +28,7 @@ public record InjectedFault(
     targets = List.copyOf(targets);
   }
 
-  /** A fault that this version does not have may do anything to its nodes. */
   public FaultDescription.Harm harm() {
-    return Faults.describeActive(kindWord)
-        .map(FaultDescription::harm)
-        .orElse(FaultDescription.Harm.DISTURBS_NODES);
+    return Faults.describeActive(kind).harm();
   }
 }

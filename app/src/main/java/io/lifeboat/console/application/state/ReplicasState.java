@@ -48,8 +48,7 @@ public record ReplicasState(
           with(new HandRequest(f.id(), request.command, request.outcome, f));
       case Fact.CommandCompleted f when request != null && request.id.equals(f.id()) ->
           with(new HandRequest(f.id(), request.command, f.outcome(), request.answer));
-      case Fact.FaultChanged f
-          when f.phase() == FaultPhase.VERIFIED && InjectedDamage.isCausedBy(f.fault()) ->
+      case Fact.FaultChanged f when f.phase() == FaultPhase.VERIFIED && f.fault().isDamage() ->
           with(
               new DamageProgress(
                   new InjectedDamage(f.fault(), f.targets().getFirst(), atMicros),

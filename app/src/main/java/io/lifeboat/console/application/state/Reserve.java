@@ -2,7 +2,6 @@ package io.lifeboat.console.application.state;
 
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.command.NemesisCommand.SlowDisk;
-import io.lifeboat.cluster.fault.FaultDescription;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
@@ -62,7 +61,6 @@ public record Reserve(Set<NodeId> slowNodes, Set<Link> slowLinks) {
   private static boolean delaysVotes(InjectedFault fault, ConsoleState state) {
     return switch (fault.kind()) {
       case STARVED_HOST, CONNECTIONS -> true;
-      case OTHER -> fault.harm() == FaultDescription.Harm.DISTURBS_NODES;
       case SLOW_DISK ->
           !(state.commandOf(fault).orElse(null) instanceof SlowDisk slow)
               || 1_000.0 / slow.delayMs()

@@ -125,7 +125,7 @@ final class StatusTable {
                         Text.of(
                             TerminalMsg.FAULT,
                             each.id(),
-                            FaultKindNames.noun(each.kindWord(), each.targets()))),
+                            FaultKindNames.noun(each.kind(), each.targets()))),
                 state.ledger().damage().stream()
                     .map(each -> Text.of(TerminalMsg.DAMAGED, each.node()))
                     .distinct())

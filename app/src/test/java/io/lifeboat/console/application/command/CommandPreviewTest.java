@@ -19,7 +19,6 @@ import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
@@ -333,7 +332,7 @@ class CommandPreviewTest {
         of(
             "n1 and n3 share a host",
             Facts.healthy(3).add(new Fact.NodesHosted(Map.of(N1, "a", N2, "b", N3, "a"))),
-            new NemesisCommand.CauseHazard(N3, Hazard.LOSE_HOST, 0, 0)),
+            new NemesisCommand.LoseHost(N3, 0)),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.VerifyBackup("backup-1")),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.RestoreBackup("backup-1")),
         of(
@@ -372,18 +371,22 @@ class CommandPreviewTest {
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.ApplyWrongly(N2, false)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.WipeDisk(N2, false)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.SlowDisk(N2, 1_000, 0)),
-        of(
-            "n1 leads 3",
-            Facts.healthy(3),
-            new NemesisCommand.InjectFault("flood", N2, Map.of(), false, 0)),
         of("n1 leads 3 on etcd", Facts.healthyEtcd(3), new NemesisCommand.StarveHost(N2, 300, 0)),
         of("n1 leads 3 on etcd", Facts.healthyEtcd(3), new NemesisCommand.TearStore(N2, false)),
         of("n1 leads 3 on etcd", Facts.healthyEtcd(3), new NemesisCommand.DeleteWal(N2)),
         of("n1 leads 3 on etcd", Facts.healthyEtcd(3), new NemesisCommand.GrowStore(0, 256_000, 0)),
+        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.RefuseConnections(N2, 0)),
+        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.ExhaustMemory(N2, 0)),
+        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.FillDisk(N2, 0)),
+        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.SkewClock(N2, 60, 0)),
+        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.ExpireCertificate(N2, 30, 0)),
+        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.ReplaceKey(N2, 0)),
+        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.Stranger(N2, 0)),
         of(
-            "n1 leads 3",
-            Facts.healthy(3),
-            new NemesisCommand.CauseHazard(N2, Hazard.REFUSE_CONNECTIONS, 0, 0)),
+            "n1 leads 3 on etcd",
+            Facts.healthyEtcd(3),
+            new NemesisCommand.ExpireCertificate(N2, 30, 0)),
+        of("n1 leads 3 on etcd", Facts.healthyEtcd(3), new NemesisCommand.CorruptStore(N2, 0)),
         of(
             "n1 leads 3",
             Facts.healthy(3),
@@ -423,10 +426,7 @@ class CommandPreviewTest {
             "etcd, n2 is killed",
             stopped,
             new OperatorCommand.StartWithFlags(N2, List.of("--data-dir=n2-restored"))),
-        of(
-            "etcd, n2 is killed",
-            stopped,
-            new NemesisCommand.CauseHazard(N1, Hazard.SMALL_QUOTA, 0, 0)),
+        of("etcd, n2 is killed", stopped, new NemesisCommand.SmallQuota(N1, 0)),
         of(
             "etcd, n2 is killed",
             stopped,

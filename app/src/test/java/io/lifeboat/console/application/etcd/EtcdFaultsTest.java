@@ -13,7 +13,6 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -186,7 +185,7 @@ class EtcdFaultsTest {
       assertThat(etcd.run(new SwitchCommand.SetTolerance(ToleranceLevel.LOW)))
           .isInstanceOf(Outcome.Fail.class);
 
-      etcd.carryOut(new NemesisCommand.CauseHazard(NodeId.of(1), Hazard.EXPIRE_CERTIFICATE, 0, 0));
+      etcd.carryOut(new NemesisCommand.ExpireCertificate(NodeId.of(1), 0, 0));
       etcd.awaitState(state ->
           state.service().downSinceMicros() != null
               && isRaised(AlarmKind.CERTIFICATE_REFUSED, state));

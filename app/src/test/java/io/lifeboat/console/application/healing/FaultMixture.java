@@ -1,7 +1,8 @@
 package io.lifeboat.console.application.healing;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.BridgeNodes;
 import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
@@ -72,7 +73,7 @@ record FaultMixture(Random random) {
           case 14 -> new HoldMessages(link, Set.of(MessageKind.APPEND), 0);
           case 15, 16 ->
               state.run().engine().isExternal()
-                  ? CommandKind.CORRUPT_STORE.createUsual(node, 0)
+                  ? CommandType.of(NemesisCommand.CorruptStore.class).createUsual(node, 0)
                   : ChangeState.ofPrice(node, false);
           case 17 -> new DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, false);
           case 18 -> new WipeDisk(node, false);

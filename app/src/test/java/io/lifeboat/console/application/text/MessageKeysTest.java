@@ -113,13 +113,13 @@ class MessageKeysTest {
     for (CommandKey prefix : CommandKey.values()) {
       List<String> names =
           switch (prefix) {
-            case DO, ACTION -> commands;
+            case DO, ACTION, LISTED -> commands;
             case PREVIEW ->
                 Stream.concat(commands.stream(), names(FileDamage.values()).stream()).toList();
             case TYPE, ABOUT -> types;
             case FAMILY -> names(Description.Family.values());
             case FAULT, ACTIVE ->
-                Faults.ALL.stream().map(fault -> fault.described().kindWord()).toList();
+                Faults.ALL.stream().map(fault -> fault.described().kind().word()).toList();
             case PARAMETER, UNIT -> parameters;
           };
       names.forEach(

@@ -22,8 +22,7 @@ public final class FlapLeader extends Fault<NemesisCommand.FlapLeader> {
 
   public FlapLeader() {
     super(
-        describe("flap-leader", Targets.CLUSTER)
-            .releasedAs(NemesisCommand.FlapLeader.class, FaultKind.FLAP_LEADER)
+        describe(NemesisCommand.FlapLeader.class, Targets.CLUSTER, FaultKind.FLAP_LEADER)
             .in(Family.LEADERSHIP)
             .takes(Parameter.whole("periodMs", 200, Parameter.UNLIMITED, 5_000).ifOmitted(1_000))
             .needs(FaultCapability.ELECTION_CONTROL)

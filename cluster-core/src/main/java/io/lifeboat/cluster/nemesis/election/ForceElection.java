@@ -21,8 +21,7 @@ public final class ForceElection extends Fault<NemesisCommand.ForceElection> {
 
   public ForceElection() {
     super(
-        describe("force-election", Targets.NODE)
-            .releasedAs(NemesisCommand.ForceElection.class, FaultKind.FORCE_ELECTION)
+        describe(NemesisCommand.ForceElection.class, Targets.NODE, FaultKind.FORCE_ELECTION)
             .in(Family.LEADERSHIP)
             .when(Precondition.EXISTS)
             .needs(FaultCapability.ELECTION_CONTROL)

@@ -41,11 +41,11 @@ public final class SplitVote extends Fault<NemesisCommand.SplitVote> {
 
   public SplitVote() {
     super(
-        describe("split-vote", Targets.CLUSTER)
-            .releasedAs(NemesisCommand.SplitVote.class, FaultKind.SPLIT_VOTE)
+        describe(NemesisCommand.SplitVote.class, Targets.CLUSTER, FaultKind.SPLIT_VOTE)
             .in(Family.LEADERSHIP)
             .needs(FaultCapability.ELECTION_CONTROL, FaultCapability.TERMS)
-            .diagnosedAs("split-vote"));
+            .diagnosedAs("split-vote")
+            .notDrafted());
   }
 
   @Override

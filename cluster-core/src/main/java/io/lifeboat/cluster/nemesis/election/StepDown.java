@@ -21,8 +21,7 @@ public final class StepDown extends Fault<NemesisCommand.StepDown> {
 
   public StepDown() {
     super(
-        describe("step-down", Targets.NODE)
-            .releasedAs(NemesisCommand.StepDown.class, FaultKind.STEP_DOWN)
+        describe(NemesisCommand.StepDown.class, Targets.NODE, FaultKind.STEP_DOWN)
             .in(Family.LEADERSHIP)
             .when(Precondition.RUNNING)
             .needs(FaultCapability.ELECTION_CONTROL)

@@ -3,12 +3,14 @@ package io.lifeboat.cluster.nemesis.identity;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Description.Effect;
 import io.lifeboat.cluster.command.Description.Precondition;
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.fault.FaultDescription.Harm;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.nemesis.ActiveFault;
 import io.lifeboat.cluster.nemesis.FaultContext;
@@ -22,21 +24,24 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Lets a node's certificate expire soon. */
-public final class ExpireCertificate extends IdentityFault {
+public final class ExpireCertificate extends IdentityFault<NemesisCommand.ExpireCertificate> {
 
   public ExpireCertificate() {
     super(
-        describe(Hazard.EXPIRE_CERTIFICATE)
-            .takes(seconds(Hazard.EXPIRE_CERTIFICATE))
+        describe(NemesisCommand.ExpireCertificate.class, Targets.NODE, FaultKind.CERTIFICATE)
+            .takes(
+                Parameter.whole(
+                    "seconds", 0, YEAR_SECONDS, NemesisCommand.ExpireCertificate.USUAL_SECONDS))
             .when(Precondition.TLS, Precondition.RUNNING)
-            .effect(Effect.ISOLATES_NODE)
+            .effect(Effect.ENDS_TRUST)
             .harm(Harm.DISTURBS_SERVICE)
-            .diagnosedAs("certificate-expiry"));
+            .diagnosedAs("certificate-expiry")
+            .notDrafted());
   }
 
   @Override
   public CompletableFuture<Outcome> inject(
-      FaultContext context, NemesisCommand.CauseHazard command) {
+      FaultContext context, NemesisCommand.ExpireCertificate command) {
     NodeId node = command.node();
     long seconds = command.seconds();
     Phrase evidence = Explanation.CERTIFICATE_EXPIRES.of(node, seconds);

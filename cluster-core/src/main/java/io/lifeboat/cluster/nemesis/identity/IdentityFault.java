@@ -2,9 +2,7 @@ package io.lifeboat.cluster.nemesis.identity;
 
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.fault.FaultDescription;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.nemesis.Fault;
 import io.lifeboat.cluster.nemesis.FaultContext;
 import io.lifeboat.cluster.node.Outcomes;
@@ -16,20 +14,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A change of the address book, which holds the keys, certificates and clocks of all nodes. */
-abstract class IdentityFault extends Fault<NemesisCommand.CauseHazard> {
+abstract class IdentityFault<C extends NemesisCommand.Inject> extends Fault<C> {
+  static final long YEAR_SECONDS = 365L * 24 * 3_600;
+
   IdentityFault(FaultDescription.Builder description) {
     super(description.once().awaitsNode());
   }
 
   /** The cluster tries it whatever the node's state, and released scenarios may rely on that. */
   @Override
-  public Optional<Outcome.Fail> refusal(NemesisCommand.CauseHazard command, NodeRules rules) {
+  public Optional<Outcome.Fail> refusal(C command, NodeRules rules) {
     return Optional.empty();
-  }
-
-  static Parameter seconds(Hazard hazard) {
-    return Parameter.whole(
-        "seconds", hazard.leastSeconds(), Hazard.MOST_SECONDS, hazard.usualSeconds());
   }
 
   static CompletableFuture<Outcome> change(

@@ -1,12 +1,13 @@
 package io.lifeboat.cluster.nemesis.identity;
 
 import io.lifeboat.cluster.command.Description.Precondition;
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fault.FaultCapability;
 import io.lifeboat.cluster.fault.FaultDescription.Harm;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.nemesis.Fault;
 import io.lifeboat.cluster.nemesis.FaultContext;
@@ -17,11 +18,11 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /** Lets a program with an unknown key connect to a node. */
-public final class Stranger extends Fault<NemesisCommand.CauseHazard> {
+public final class Stranger extends Fault<NemesisCommand.Stranger> {
 
   public Stranger() {
     super(
-        describe(Hazard.STRANGER)
+        describe(NemesisCommand.Stranger.class, Targets.NODE, FaultKind.STRANGER)
             .when(Precondition.RUNNING)
             .needs(FaultCapability.PEER_KEYS)
             .once()
@@ -30,8 +31,7 @@ public final class Stranger extends Fault<NemesisCommand.CauseHazard> {
   }
 
   @Override
-  public CompletableFuture<Outcome> inject(
-      FaultContext context, NemesisCommand.CauseHazard command) {
+  public CompletableFuture<Outcome> inject(FaultContext context, NemesisCommand.Stranger command) {
     NodeId node = command.node();
     SecurityPolicy security = context.parts.security();
     CompletableFuture<Boolean> answer;

@@ -24,8 +24,7 @@ public final class GrowStore extends Fault<NemesisCommand.GrowStore> {
 
   public GrowStore() {
     super(
-        describe("grow-store", Targets.CLUSTER)
-            .releasedAs(NemesisCommand.GrowStore.class, FaultKind.GROWTH)
+        describe(NemesisCommand.GrowStore.class, Targets.CLUSTER, FaultKind.GROWTH)
             .takes(
                 Parameter.whole("megabytes", 0, 1_000, 0),
                 Parameter.whole("bytesPerSecond", 0, 2_000_000, 256_000))

@@ -18,8 +18,7 @@ public final class HotKey extends Fault<NemesisCommand.HotKey> {
 
   public HotKey() {
     super(
-        describe("hot-key", Targets.CLUSTER)
-            .releasedAs(NemesisCommand.HotKey.class, FaultKind.HOT_KEY)
+        describe(NemesisCommand.HotKey.class, Targets.CLUSTER, FaultKind.HOT_KEY)
             .in(Family.LOAD)
             .takes(Parameter.whole("percent", 1, 100, 80).required())
             .harm(Harm.NONE));

@@ -16,8 +16,7 @@ public final class LoadBurst extends Fault<NemesisCommand.LoadBurst> {
 
   public LoadBurst() {
     super(
-        describe("load-burst", Targets.CLUSTER)
-            .releasedAs(NemesisCommand.LoadBurst.class, FaultKind.LOAD_BURST)
+        describe(NemesisCommand.LoadBurst.class, Targets.CLUSTER, FaultKind.LOAD_BURST)
             .in(Family.LOAD)
             .takes(
                 Parameter.whole("operationsPerSecond", 1, NemesisCommand.LoadBurst.MAX_RATE, 1_000)

@@ -17,8 +17,7 @@ public final class Overload extends Fault<NemesisCommand.Overload> {
 
   public Overload() {
     super(
-        describe("overload", Targets.CLUSTER)
-            .releasedAs(NemesisCommand.Overload.class, FaultKind.OVERLOAD)
+        describe(NemesisCommand.Overload.class, Targets.CLUSTER, FaultKind.OVERLOAD)
             .in(Family.LOAD)
             .takes(
                 Parameter.decimal(

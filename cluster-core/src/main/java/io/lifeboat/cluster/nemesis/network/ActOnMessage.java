@@ -28,8 +28,7 @@ public final class ActOnMessage extends Fault<NemesisCommand.ActOnMessage> {
 
   public ActOnMessage() {
     super(
-        describe("act-on-message", Targets.CLUSTER)
-            .releasedAs(NemesisCommand.ActOnMessage.class, FaultKind.MESSAGE)
+        describe(NemesisCommand.ActOnMessage.class, Targets.CLUSTER, FaultKind.MESSAGE)
             .harm(Harm.DISTURBS_LINKS)
             .huntWeight(0));
   }

@@ -16,6 +16,7 @@ import io.lifeboat.cluster.nemesis.FaultContext;
 import io.lifeboat.cluster.refusal.rules.NodeRules;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Leaves two halves of the cluster connected only through one node. */
@@ -23,12 +24,12 @@ public final class Bridge extends Fault<NemesisCommand.BridgeNodes> {
 
   public Bridge() {
     super(
-        describe("bridge", Targets.NODE)
-            .releasedAs(NemesisCommand.BridgeNodes.class, FaultKind.BRIDGE)
+        describe(NemesisCommand.BridgeNodes.class, Targets.NODE, FaultKind.BRIDGE)
             .in(Family.LINKS)
             .effect(Effect.CUTS_LINKS)
             .harm(Harm.DISTURBS_LINKS)
-            .diagnosedAs("partition"));
+            .diagnosedAs("partition")
+            .notDrafted());
   }
 
   @Override
@@ -47,6 +48,6 @@ public final class Bridge extends Fault<NemesisCommand.BridgeNodes> {
   public CompletableFuture<Outcome> inject(
       FaultContext context, NemesisCommand.BridgeNodes command) {
     return LinkInjection.cut(
-        context, context.targets(), LinkShapes.bridge(context.cluster.members(), command.bridge()));
+        context, context.targets(), command.affectedLinks(Set.copyOf(context.cluster.members())));
   }
 }

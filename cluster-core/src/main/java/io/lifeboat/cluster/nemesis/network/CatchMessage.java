@@ -30,8 +30,7 @@ public final class CatchMessage extends Fault<NemesisCommand.CatchMessage> {
 
   public CatchMessage() {
     super(
-        describe("catch-message", Targets.MESSAGE)
-            .releasedAs(NemesisCommand.CatchMessage.class, FaultKind.MESSAGE)
+        describe(NemesisCommand.CatchMessage.class, Targets.MESSAGE, FaultKind.MESSAGE)
             .in(Family.LINKS)
             .harm(Harm.DISTURBS_LINKS));
   }

@@ -21,8 +21,7 @@ public final class DisturbLinks extends Fault<NemesisCommand.DisturbLinks> {
 
   public DisturbLinks() {
     super(
-        describe("disturb-links", Targets.LINKS)
-            .releasedAs(NemesisCommand.DisturbLinks.class, FaultKind.LINKS)
+        describe(NemesisCommand.DisturbLinks.class, Targets.LINKS, FaultKind.LINKS)
             .in(Family.LINKS)
             .takes(
                 Parameter.whole("delayMs", 0, LinkEffect.MAX_DELAY_MS, 50).ifOmitted(0),

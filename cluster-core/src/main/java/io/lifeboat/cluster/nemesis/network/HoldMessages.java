@@ -20,12 +20,12 @@ public final class HoldMessages extends Fault<NemesisCommand.HoldMessages> {
 
   public HoldMessages() {
     super(
-        describe("hold-messages", Targets.LINKS)
-            .releasedAs(NemesisCommand.HoldMessages.class, FaultKind.HOLD)
+        describe(NemesisCommand.HoldMessages.class, Targets.LINKS, FaultKind.HOLD)
             .in(Family.LINKS)
             .effect(Effect.CUTS_LINKS)
             .harm(Harm.DISTURBS_LINKS)
             .diagnosedAs("link-cut")
+            .notDrafted()
             .huntWeight(3));
   }
 

@@ -20,8 +20,7 @@ public final class Isolate extends Fault<NemesisCommand.IsolateNode> {
 
   public Isolate() {
     super(
-        describe("isolate", Targets.NODES)
-            .releasedAs(NemesisCommand.IsolateNode.class, FaultKind.ISOLATE)
+        describe(NemesisCommand.IsolateNode.class, Targets.NODES, FaultKind.ISOLATE)
             .in(Family.LINKS)
             .when(Precondition.EXISTS)
             .effect(Effect.ISOLATES_NODE)

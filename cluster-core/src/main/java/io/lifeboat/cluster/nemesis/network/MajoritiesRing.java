@@ -20,12 +20,12 @@ public final class MajoritiesRing extends Fault<NemesisCommand.MajoritiesRing> {
 
   public MajoritiesRing() {
     super(
-        describe("majorities-ring", Targets.CLUSTER)
-            .releasedAs(NemesisCommand.MajoritiesRing.class, FaultKind.MAJORITIES_RING)
+        describe(NemesisCommand.MajoritiesRing.class, Targets.CLUSTER, FaultKind.MAJORITIES_RING)
             .in(Family.LINKS)
             .effect(Effect.CUTS_LINKS)
             .harm(Harm.DISTURBS_LINKS)
-            .diagnosedAs("partition"));
+            .diagnosedAs("partition")
+            .notDrafted());
   }
 
   @Override

@@ -25,8 +25,7 @@ public final class Partition extends Fault<NemesisCommand.PartitionNodes> {
 
   public Partition() {
     super(
-        describe("partition", Targets.GROUPS)
-            .releasedAs(NemesisCommand.PartitionNodes.class, FaultKind.PARTITION)
+        describe(NemesisCommand.PartitionNodes.class, Targets.GROUPS, FaultKind.PARTITION)
             .in(Family.LINKS)
             .effect(Effect.CUTS_LINKS)
             .harm(Harm.DISTURBS_LINKS)

@@ -2,11 +2,12 @@ package io.lifeboat.cluster.nemesis.network;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Description.Precondition;
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
@@ -31,20 +32,21 @@ import org.jspecify.annotations.Nullable;
  * Refuses the new connections of a node. Any two running processes count as connected, so a link is
  * lost only when the process at one of its ends is replaced.
  */
-public final class RefuseConnections extends Fault<NemesisCommand.CauseHazard> {
+public final class RefuseConnections extends Fault<NemesisCommand.RefuseConnections> {
 
   public RefuseConnections() {
     super(
-        describe(Hazard.REFUSE_CONNECTIONS)
+        describe(NemesisCommand.RefuseConnections.class, Targets.NODE, FaultKind.CONNECTIONS)
             .when(Precondition.RUNNING)
             .once()
             .awaitsNode()
-            .diagnosedAs("connections-refused"));
+            .diagnosedAs("connections-refused")
+            .notDrafted());
   }
 
   @Override
   public CompletableFuture<Outcome> inject(
-      FaultContext context, NemesisCommand.CauseHazard command) {
+      FaultContext context, NemesisCommand.RefuseConnections command) {
     Refusal refusal = new Refusal(context);
     context.register(context.targets(), refusal);
     // A link that another fault has broken cannot be connected again while this one lasts.

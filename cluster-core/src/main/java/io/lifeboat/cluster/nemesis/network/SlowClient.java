@@ -17,8 +17,7 @@ public final class SlowClient extends Fault<NemesisCommand.SlowClient> {
 
   public SlowClient() {
     super(
-        describe("slow-client", Targets.CLUSTER)
-            .releasedAs(NemesisCommand.SlowClient.class, FaultKind.SLOW_CLIENT)
+        describe(NemesisCommand.SlowClient.class, Targets.CLUSTER, FaultKind.SLOW_CLIENT)
             .in(Family.LOAD)
             .takes(
                 Parameter.whole("delayMs", 0, LinkEffect.MAX_DELAY_MS, 200).required(),

@@ -2,13 +2,14 @@ package io.lifeboat.cluster.nemesis.process;
 
 import io.lifeboat.cluster.command.Description.Effect;
 import io.lifeboat.cluster.command.Description.Precondition;
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.FaultPoints;
 import io.lifeboat.cluster.engine.NodeEffect;
 import io.lifeboat.cluster.fault.FaultCapability;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.nemesis.Fault;
 import io.lifeboat.cluster.nemesis.FaultContext;
 import io.lifeboat.cluster.nemesis.Restart;
@@ -20,24 +21,25 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** Leaks memory in a process until its virtual machine exits. */
-public final class ExhaustMemory extends Fault<NemesisCommand.CauseHazard> implements NodeEffect {
+public final class ExhaustMemory extends Fault<NemesisCommand.ExhaustMemory> implements NodeEffect {
   private static final int STEPS = 160;
   private static final long STEP_MS = 30;
 
   public ExhaustMemory() {
     super(
-        describe(Hazard.EXHAUST_MEMORY)
+        describe(NemesisCommand.ExhaustMemory.class, Targets.NODE, FaultKind.MEMORY)
             .when(Precondition.RUNNING)
             .effect(Effect.STOPS_NODE)
             .needs(FaultCapability.OWN_CODE, FaultCapability.PROCESSES)
             .once()
             .awaitsNode()
-            .diagnosedAs("node-killed"));
+            .diagnosedAs("node-killed")
+            .notDrafted());
   }
 
   @Override
   public CompletableFuture<Outcome> inject(
-      FaultContext context, NemesisCommand.CauseHazard command) {
+      FaultContext context, NemesisCommand.ExhaustMemory command) {
     ExternalNodeProcess process = (ExternalNodeProcess) context.handle().requireProcess();
     context.begin(new Restart(context, process));
     var _ = process.apply(this, 1); // its exit is the evidence

@@ -37,8 +37,7 @@ public final class Freeze extends Fault<NemesisCommand.FreezeNode> {
 
   public Freeze() {
     super(
-        describe("freeze", Targets.NODES)
-            .releasedAs(NemesisCommand.FreezeNode.class, FaultKind.FREEZE)
+        describe(NemesisCommand.FreezeNode.class, Targets.NODES, FaultKind.FREEZE)
             .in(Family.PROCESSES)
             .when(Precondition.RUNNING)
             .effect(Effect.STOPS_NODE)

@@ -30,8 +30,7 @@ public final class Kill extends Fault<NemesisCommand.KillNode> {
 
   public Kill() {
     super(
-        describe("kill", Targets.NODES)
-            .releasedAs(NemesisCommand.KillNode.class, FaultKind.KILL)
+        describe(NemesisCommand.KillNode.class, Targets.NODES, FaultKind.KILL)
             .in(Family.PROCESSES)
             .when(Precondition.ALIVE)
             .effect(Effect.STOPS_NODE)

@@ -18,8 +18,7 @@ public final class KillNewMember extends Fault<NemesisCommand.KillNewMember> {
 
   public KillNewMember() {
     super(
-        describe("kill-new-member", Targets.CLUSTER)
-            .releasedAs(NemesisCommand.KillNewMember.class, FaultKind.KILL)
+        describe(NemesisCommand.KillNewMember.class, Targets.CLUSTER, FaultKind.KILL)
             .harm(Harm.DISTURBS_NODES)
             .huntWeight(2));
   }

@@ -18,8 +18,7 @@ public final class StarveHost extends Fault<NemesisCommand.StarveHost> {
 
   public StarveHost() {
     super(
-        describe("starve-host", Targets.NODE)
-            .releasedAs(NemesisCommand.StarveHost.class, FaultKind.STARVED_HOST)
+        describe(NemesisCommand.StarveHost.class, Targets.NODE, FaultKind.STARVED_HOST)
             .takes(Parameter.whole("pauseMs", 10, 10_000, 300))
             .when(Precondition.RUNNING)
             .needs(FaultCapability.EXTERNAL_PROGRAM, FaultCapability.SUSPENSION)

@@ -9,7 +9,6 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fault.FaultCapability;
-import io.lifeboat.cluster.fault.FaultDescription.Defect;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.nemesis.ActiveFault;
 import io.lifeboat.cluster.nemesis.Fault;
@@ -30,13 +29,11 @@ public final class ApplyWrongly extends Fault<NemesisCommand.ApplyWrongly> {
 
   public ApplyWrongly() {
     super(
-        describe("apply-wrongly", Targets.NODE)
-            .releasedAs(NemesisCommand.ApplyWrongly.class, FaultKind.WRONG_APPLY)
+        describe(NemesisCommand.ApplyWrongly.class, Targets.NODE, FaultKind.WRONG_APPLY)
             .in(Family.DATA)
             .when(Precondition.RUNNING, Precondition.INTACT_MAJORITY)
             .needs(FaultCapability.OWN_CODE)
             .once(Explanation.WRONG_WRITE_PENDING)
-            .damages(Defect.MEMORY)
             .diagnosedAs("software-bug")
             .huntWeight(3));
   }

@@ -9,7 +9,6 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.fault.FaultCapability;
-import io.lifeboat.cluster.fault.FaultDescription.Defect;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.nemesis.Fault;
@@ -34,13 +33,11 @@ public final class ChangeState extends Fault<NemesisCommand.ChangeState> {
 
   public ChangeState() {
     super(
-        describe("change-state", Targets.NODE)
-            .releasedAs(NemesisCommand.ChangeState.class, FaultKind.STATE)
+        describe(NemesisCommand.ChangeState.class, Targets.NODE, FaultKind.STATE)
             .in(Family.DATA)
             .when(Precondition.RUNNING, Precondition.INTACT_MAJORITY)
             .needs(FaultCapability.OWN_CODE)
             .awaitsNode()
-            .damages(Defect.MEMORY)
             .diagnosedAs("silent-change"));
   }
 

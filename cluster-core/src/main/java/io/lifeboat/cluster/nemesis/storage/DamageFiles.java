@@ -9,7 +9,6 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.fault.FaultCapability;
-import io.lifeboat.cluster.fault.FaultDescription.Defect;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.nemesis.Fault;
@@ -33,15 +32,13 @@ public final class DamageFiles extends Fault<NemesisCommand.DamageFiles> {
 
   public DamageFiles() {
     super(
-        describe("damage-files", Targets.NODE)
-            .releasedAs(NemesisCommand.DamageFiles.class, FaultKind.FILES)
+        describe(NemesisCommand.DamageFiles.class, Targets.NODE, FaultKind.FILES)
             .in(Family.DATA)
             .takes(
                 Parameter.whole("index", NemesisCommand.DamageFiles.NEWEST, Parameter.UNLIMITED, 0),
                 Parameter.whole("bits", 0, 64, 1))
             .when(Precondition.MEMBER, Precondition.INTACT_MAJORITY)
             .needs(FaultCapability.KNOWN_FILES, FaultCapability.LOCAL_FILES)
-            .damages(Defect.FILES)
             .diagnosedAs("file-damage")
             .huntWeight(4));
   }

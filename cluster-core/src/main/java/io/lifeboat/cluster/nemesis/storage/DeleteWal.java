@@ -6,7 +6,6 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fault.FaultCapability;
-import io.lifeboat.cluster.fault.FaultDescription.Defect;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.nemesis.Fault;
 import io.lifeboat.cluster.nemesis.FaultContext;
@@ -22,11 +21,9 @@ public final class DeleteWal extends Fault<NemesisCommand.DeleteWal> {
 
   public DeleteWal() {
     super(
-        describe("delete-wal", Targets.NODE)
-            .releasedAs(NemesisCommand.DeleteWal.class, FaultKind.FILES)
+        describe(NemesisCommand.DeleteWal.class, Targets.NODE, FaultKind.FILES)
             .when(Precondition.RUNNING, Precondition.INTACT_MAJORITY)
             .needs(FaultCapability.EXTERNAL_PROGRAM, FaultCapability.DELETING_OPEN_FILES)
-            .damages(Defect.FILES)
             .diagnosedAs("disk-wiped")
             .huntWeight(0));
   }

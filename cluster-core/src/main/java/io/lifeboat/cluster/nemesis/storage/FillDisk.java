@@ -2,6 +2,7 @@ package io.lifeboat.cluster.nemesis.storage;
 
 import io.lifeboat.cluster.command.Description.Effect;
 import io.lifeboat.cluster.command.Description.Precondition;
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -10,7 +11,7 @@ import io.lifeboat.cluster.engine.NodeEffect;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fault.FaultCapability;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.nemesis.Fault;
 import io.lifeboat.cluster.nemesis.FaultContext;
 import io.lifeboat.cluster.nemesis.Restart;
@@ -21,24 +22,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Makes the kernel refuse every write of a process to a file. A real quota would need root. */
-public final class FillDisk extends Fault<NemesisCommand.CauseHazard> implements NodeEffect {
+public final class FillDisk extends Fault<NemesisCommand.FillDisk> implements NodeEffect {
   private static final String LIMIT = "RLIMIT_FSIZE";
   private static final long ANSWER_SECONDS = 5;
 
   public FillDisk() {
     super(
-        describe(Hazard.FILL_DISK)
+        describe(NemesisCommand.FillDisk.class, Targets.NODE, FaultKind.DISK)
             .when(Precondition.RUNNING)
             .effect(Effect.STOPS_NODE)
             .needs(FaultCapability.OWN_CODE, FaultCapability.PROCESSES, FaultCapability.FILE_LIMITS)
             .once()
             .awaitsNode()
-            .diagnosedAs("disk-full"));
+            .diagnosedAs("disk-full")
+            .notDrafted());
   }
 
   @Override
-  public CompletableFuture<Outcome> inject(
-      FaultContext context, NemesisCommand.CauseHazard command) {
+  public CompletableFuture<Outcome> inject(FaultContext context, NemesisCommand.FillDisk command) {
     ExternalNodeProcess process = (ExternalNodeProcess) context.handle().requireProcess();
     context.begin(new Restart(context, process));
     return process

@@ -21,8 +21,7 @@ public final class SlowDisk extends Fault<NemesisCommand.SlowDisk> implements No
 
   public SlowDisk() {
     super(
-        describe("slow-disk", Targets.NODES)
-            .releasedAs(NemesisCommand.SlowDisk.class, FaultKind.SLOW_DISK)
+        describe(NemesisCommand.SlowDisk.class, Targets.NODES, FaultKind.SLOW_DISK)
             .in(Family.PROCESSES)
             .takes(
                 Parameter.whole(

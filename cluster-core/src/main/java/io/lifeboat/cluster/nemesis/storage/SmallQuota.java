@@ -3,12 +3,13 @@ package io.lifeboat.cluster.nemesis.storage;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Description.Effect;
 import io.lifeboat.cluster.command.Description.Precondition;
+import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.fault.FaultCapability;
 import io.lifeboat.cluster.fault.FaultDescription.Harm;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.nemesis.ActiveFault;
 import io.lifeboat.cluster.nemesis.Fault;
 import io.lifeboat.cluster.nemesis.FaultContext;
@@ -21,22 +22,23 @@ import java.util.concurrent.CompletableFuture;
  * Gives a member a small quota, and fills it. A quota is a flag, so injecting and reverting both
  * restart the member.
  */
-public final class SmallQuota extends Fault<NemesisCommand.CauseHazard> {
+public final class SmallQuota extends Fault<NemesisCommand.SmallQuota> {
   private static final long RETRY_MS = 200;
 
   public SmallQuota() {
     super(
-        describe(Hazard.SMALL_QUOTA)
+        describe(NemesisCommand.SmallQuota.class, Targets.NODE, FaultKind.QUOTA)
             .when(Precondition.RUNNING)
             .effect(Effect.PAUSES_NODE)
             .needs(FaultCapability.EXTERNAL_PROGRAM)
             .harm(Harm.DISTURBS_SERVICE)
-            .diagnosedAs("quota-exceeded"));
+            .diagnosedAs("quota-exceeded")
+            .notDrafted());
   }
 
   @Override
   public CompletableFuture<Outcome> inject(
-      FaultContext context, NemesisCommand.CauseHazard command) {
+      FaultContext context, NemesisCommand.SmallQuota command) {
     NodeHandle handle = context.handle();
     ExternalCluster external = context.external();
     if (handle.isBusy()) {

@@ -7,7 +7,6 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fault.FaultCapability;
-import io.lifeboat.cluster.fault.FaultDescription.Defect;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.nemesis.Fault;
 import io.lifeboat.cluster.nemesis.FaultContext;
@@ -22,12 +21,11 @@ public final class TearStore extends Fault<NemesisCommand.TearStore> {
 
   public TearStore() {
     super(
-        describe("tear-store", Targets.NODE)
-            .releasedAs(NemesisCommand.TearStore.class, FaultKind.FILES)
+        describe(NemesisCommand.TearStore.class, Targets.NODE, FaultKind.FILES)
             .when(Precondition.MEMBER, Precondition.INTACT_MAJORITY)
             .effect(Effect.STOPS_NODE)
             .needs(FaultCapability.EXTERNAL_PROGRAM)
-            .damages(Defect.STORE)
+            .damagesStore()
             .diagnosedAs("file-damage"));
   }
 

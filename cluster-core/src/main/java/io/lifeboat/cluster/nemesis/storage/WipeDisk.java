@@ -9,7 +9,6 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fault.FaultCapability;
-import io.lifeboat.cluster.fault.FaultDescription.Defect;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.nemesis.ActiveFault;
@@ -31,14 +30,13 @@ public final class WipeDisk extends Fault<NemesisCommand.WipeDisk> {
 
   public WipeDisk() {
     super(
-        describe("wipe-disk", Targets.NODE)
-            .releasedAs(NemesisCommand.WipeDisk.class, FaultKind.WIPED_DISK)
+        describe(NemesisCommand.WipeDisk.class, Targets.NODE, FaultKind.WIPED_DISK)
             .in(Family.DATA)
             .when(Precondition.MEMBER, Precondition.INTACT_MAJORITY)
             .effect(Effect.STOPS_NODE)
             .needs(FaultCapability.LOCAL_FILES)
             .once()
-            .damages(Defect.STORE)
+            .damagesStore()
             .diagnosedAs("disk-wiped"));
   }
 

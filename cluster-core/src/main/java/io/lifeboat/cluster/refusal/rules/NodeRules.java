@@ -40,7 +40,7 @@ public record NodeRules(ClusterState state) {
       case RUNNING, UP -> requireRunning(arguments.node());
       case ALIVE -> requireAvailable(arguments.node(), state.node(arguments.node()).isAlive());
       case DOWN -> start(arguments.node());
-      case INTACT_MAJORITY, HAS_LEADER, TLS, EMBEDDED -> Optional.empty();
+      case INTACT_MAJORITY, HAS_LEADER, TLS -> Optional.empty();
     };
   }
 

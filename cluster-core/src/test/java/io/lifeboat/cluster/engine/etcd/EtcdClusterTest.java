@@ -18,7 +18,6 @@ import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
@@ -379,9 +378,8 @@ class EtcdClusterTest {
   void corruptStoreOutlastsRestartAndEndsWithRebuild() throws IOException {
     start(CONFIG);
     NodeId victim = FactWatch.otherThan(leader, 3);
-    carryOut(new NemesisCommand.CauseHazard(victim, Hazard.CORRUPT_STORE, 0, 0));
-    assertThat(run(new NemesisCommand.CauseHazard(leader, Hazard.CORRUPT_STORE, 0, 0)))
-        .isInstanceOf(Outcome.Fail.class);
+    carryOut(new NemesisCommand.CorruptStore(victim, 0));
+    assertThat(run(new NemesisCommand.CorruptStore(leader, 0))).isInstanceOf(Outcome.Fail.class);
     carryOut(new OperatorCommand.RestartNode(victim, 0));
 
     assertThat(output(victim, "get", "drill/price")).contains("900");
@@ -481,7 +479,7 @@ class EtcdClusterTest {
   @Tag("slow")
   void smallQuotaRefusesWritesUntilReverted() {
     start(CONFIG);
-    carryOut(new NemesisCommand.CauseHazard(leader, Hazard.SMALL_QUOTA, 0, 0));
+    carryOut(new NemesisCommand.SmallQuota(leader, 0));
     facts.await(Fact.SpaceAlarm.class, Fact.SpaceAlarm::raised);
     assertThat(run(new OperatorCommand.ClientWrite("a", "1"))).isInstanceOf(Outcome.Fail.class);
 
@@ -495,7 +493,7 @@ class EtcdClusterTest {
   @Tag("slow")
   void quotaRevertedWithoutQuorumIsDisarmedByTheNextLeader() {
     start(CONFIG);
-    carryOut(new NemesisCommand.CauseHazard(N1, Hazard.SMALL_QUOTA, 0, 0));
+    carryOut(new NemesisCommand.SmallQuota(N1, 0));
     facts.await(Fact.SpaceAlarm.class, Fact.SpaceAlarm::raised);
     List<NodeId> others = List.of(NodeId.of(2), NodeId.of(3));
     others.forEach(node -> carryOut(new OperatorCommand.StopNode(node)));

@@ -41,7 +41,7 @@ public record ClientHistory(
     return timeline.faultsWithin(0, Long.MAX_VALUE).stream()
         .map(fault ->
             new FaultBand(
-                FaultKindNames.noun(fault.kindWord(), fault.targets()),
+                FaultKindNames.noun(fault.kind(), fault.targets()),
                 fault.fromMicros(),
                 fault.toMicros()))
         .toList();

@@ -82,7 +82,7 @@ final class RecordedOperations {
         active.putIfAbsent(
             fault.id(),
             new StartedFault(
-                FaultKindNames.noun(fault.kindWord(), fault.targets()), record.atMicros()));
+                FaultKindNames.noun(fault.fault(), fault.targets()), record.atMicros()));
       } else {
         StartedFault started = active.remove(fault.id());
         if (started != null) {

@@ -153,7 +153,7 @@ final class TimelineSvg {
   private void drawFault(FaultSpan fault) {
     long to = Objects.requireNonNullElse(fault.toMicros(), endMicros);
     String title =
-        fault.id() + " " + formatter.format(FaultKindNames.noun(fault.kindWord(), fault.targets()));
+        fault.id() + " " + formatter.format(FaultKindNames.noun(fault.kind(), fault.targets()));
     Label label = new Label("faultName", x(fault.fromMicros()) + 4, title);
     drawRectangle(fault.fromMicros(), to, 0, BAND, "fault", title, label);
   }

@@ -71,7 +71,7 @@ final class FailoverHeadline {
           case OTHER_FAULT ->
               faults(failover, state)
                   .findFirst()
-                  .map(fault -> FaultKindNames.noun(fault.kindWord(), fault.targets()))
+                  .map(fault -> FaultKindNames.noun(fault.kind(), fault.targets()))
                   .map(name -> Text.of(HeadlineMsg.LOST_DURING, lost, name));
           default -> Optional.empty();
         };

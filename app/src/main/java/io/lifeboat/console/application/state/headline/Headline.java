@@ -257,7 +257,7 @@ public record Headline(
   }
 
   private static Headline ofFault(FaultSpan fault, ConsoleState state) {
-    Text name = FaultKindNames.noun(fault.kindWord(), fault.targets());
+    Text name = FaultKindNames.noun(fault.kind(), fault.targets());
     Long ended = fault.toMicros();
     HeadlineMsg phase =
         ended == null

@@ -28,6 +28,8 @@ public enum CommandKey {
   FAULT,
   /** A kind of fault in the list of active faults. Optional: the default is {@link #FAULT}. */
   ACTIVE,
+  /** A fault with its values in that list. Optional: the default is {@link #ACTIVE}. */
+  LISTED,
   PARAMETER,
   UNIT;
 
@@ -51,7 +53,7 @@ public enum CommandKey {
                     + constantOf(word).toLowerCase(Locale.ROOT).replace('_', '-')));
   }
 
-  Optional<CommandMsg> find(String word) {
+  public Optional<CommandMsg> find(String word) {
     return Optional.ofNullable(MESSAGES.get(constantOf(word)));
   }
 

@@ -9,7 +9,11 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.FileDamage;
+import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.MessageAction;
+import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.RetryMode;
@@ -25,7 +29,9 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +52,7 @@ public record CommandText(Text name, Text request) {
     return state
         .timeline()
         .fault(id)
-        .map(fault -> FaultKindNames.noun(fault.kindWord(), fault.targets()))
+        .map(fault -> FaultKindNames.noun(fault.kind(), fault.targets()))
         .map(fault -> Text.of(CommandMsg.DO_REVERT_NAMED, fault))
         .map(request -> new CommandText(request.capitalised(), request))
         .orElseGet(() -> of(command));
@@ -74,32 +80,11 @@ public record CommandText(Text name, Text request) {
           of(kind, arguments(c).toArray()).withPriority(c.priority());
       case OperatorCommand.ClientRead c ->
           of(kind, arguments(c).toArray()).withPriority(c.priority());
-      case NemesisCommand.PartitionNodes c ->
-          of(kind, Wording.of(c.groupA()), Wording.of(c.groupB()));
-      case NemesisCommand.DisturbLinks c ->
-          new CommandText(
-              LinkNames.faultName(c.links(), c.effect()),
-              Text.of(
-                  CommandMsg.DO_DISTURB,
-                  LinkFormatter.of(c.links()),
-                  LinkFormatter.messages(c.kinds()),
-                  LinkFormatter.of(c.effect())));
+      case NemesisCommand.DisturbLinks c -> of(c, LinkNames.faultName(c.links(), c.effect()));
       case NemesisCommand.HoldMessages c ->
-          new CommandText(
-              Text.of(CommandMsg.ACTION_HOLD, LinkNames.of(c.links())),
-              Text.of(
-                  CommandMsg.DO_HOLD,
-                  LinkFormatter.of(c.links()),
-                  LinkFormatter.messages(c.kinds())));
+          of(c, Text.of(CommandMsg.ACTION_HOLD, LinkNames.of(c.links())));
       case NemesisCommand.CatchMessage c ->
-          new CommandText(
-              Text.of(catchMessageKey(c.action()), Wording.of(c.kind())),
-              Text.of(
-                  CommandMsg.DO_CATCH,
-                  KindNames.verb(c.action()),
-                  Wording.of(c.kind()),
-                  Wording.of(c.from()),
-                  Wording.of(c.to())));
+          of(c, Text.of(catchMessageKey(c.action()), Wording.of(c.kind())));
       case NemesisCommand.ActOnMessage c -> {
         String message = Long.toString(c.message());
         yield new CommandText(
@@ -113,10 +98,6 @@ public record CommandText(Text name, Text request) {
                   factor,
                   DegradationFormatter.of(retries).capitalised()),
               Text.of(CommandMsg.DO_OVERLOAD_RETRIES, factor, DegradationFormatter.of(retries)));
-      case NemesisCommand.FlapLeader c -> of(kind, Duration.ofMillis(c.periodMs()));
-      case NemesisCommand.SlowClient c -> of(kind, LinkFormatter.of(c.effect()));
-      case NemesisCommand.DamageFiles c -> of(kind, c.node(), RecoveryFormatter.of(c.damage()));
-      case NemesisCommand.InjectFault c when kind == CommandKind.FAULT -> of(kind, c.fault());
       case SwitchCommand c -> of(c);
       case LogbookCommand c ->
           new CommandText(LogbookEvents.summarize(c), LogbookEvents.summarize(c));
@@ -124,22 +105,43 @@ public record CommandText(Text name, Text request) {
     };
   }
 
-  /** The node, numbers and texts of a command, in the order of its record. */
+  /** The arguments of a command's texts. */
   public static List<Object> arguments(Command command) {
-    List<Object> shown = new ArrayList<>();
-    Arguments.of(command)
-        .values()
-        .forEach((name, value) -> {
-          if (value instanceof NodeId node) {
-            shown.add(Wording.of(node));
-          } else if (value instanceof String key && name.equals("key")) {
-            shown.add(PlainLine.abbreviate(key));
-          } else if (value instanceof String
-              || (value instanceof Number && !name.equals(Arguments.DURATION))) {
-            shown.add(value);
-          }
-        });
-    return shown;
+    return format(command.shown());
+  }
+
+  /** Puts values into words. It leaves out the duration, and values that no text shows. */
+  public static List<Object> format(Arguments arguments) {
+    return arguments.values().entrySet().stream()
+        .flatMap(each -> Stream.ofNullable(format(each.getKey(), each.getValue())))
+        .toList();
+  }
+
+  @SuppressWarnings("unchecked") // a component's name tells what its set holds
+  private static @Nullable Object format(String name, Object value) {
+    return switch (name) {
+      case Arguments.DURATION -> null;
+      case "key" -> PlainLine.abbreviate((String) value);
+      case "groupA", "groupB" -> Wording.of((Collection<NodeId>) value);
+      case "links" -> LinkFormatter.of((Collection<Link>) value);
+      case "kinds" -> LinkFormatter.messages((Collection<MessageKind>) value);
+      default ->
+          switch (value) {
+            case NodeId node -> Wording.of(node);
+            case LinkEffect effect -> LinkFormatter.of(effect);
+            case MessageKind kind -> Wording.of(kind);
+            case MessageAction action -> KindNames.verb(action);
+            case FileDamage damage -> RecoveryFormatter.of(damage);
+            case String _, Number _, Duration _ -> value;
+            default -> null;
+          };
+    };
+  }
+
+  /** A command with a name that is shorter than its request. */
+  private static CommandText of(Command command, Text name) {
+    CommandMsg request = CommandKey.DO.of(CommandType.of(command).word());
+    return new CommandText(name, new Text(request, arguments(command)));
   }
 
   private static CommandText of(CommandType kind, Object... arguments) {

@@ -312,7 +312,7 @@ final class ElectionEvents {
       return Text.of(
           FactsMsg.STEPPED_DOWN_FAULT,
           fault.id(),
-          FaultKindNames.noun(fault.kindWord(), fault.targets()));
+          FaultKindNames.noun(fault.kind(), fault.targets()));
     }
     ObservedNode ahead = context.nodeAheadOf(f.node(), f.term() + 1);
     if (ahead != null) {

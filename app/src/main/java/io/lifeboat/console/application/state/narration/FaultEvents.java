@@ -199,7 +199,7 @@ final class FaultEvents {
         };
     return command != null && hasDetails
         ? CommandText.of(command).request()
-        : FaultKindNames.noun(f.kindWord(), f.targets());
+        : FaultKindNames.noun(f.fault(), f.targets());
   }
 
   private static Text describeExpiry(@Nullable Long remainingMs) {

@@ -45,7 +45,6 @@ final class FaultLedgerReducer {
     return new InjectedFault(
         f.id(),
         f.fault(),
-        f.kindWord(),
         f.targets(),
         f.phase(),
         was == null ? at : was.sinceMicros(),

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the id of the fault ("f3")
  * @param phases all phases so far, in order
  */
-public record FaultSpan(
-    String id, FaultKind kind, String kindWord, List<NodeId> targets, List<PhaseChange> phases) {
+public record FaultSpan(String id, FaultKind kind, List<NodeId> targets, List<PhaseChange> phases) {
 
   public FaultSpan {
     targets = List.copyOf(targets);
@@ -45,6 +44,6 @@ public record FaultSpan(
   FaultSpan withPhase(PhaseChange change) {
     List<PhaseChange> next = new ArrayList<>(phases);
     next.add(change);
-    return new FaultSpan(id, kind, kindWord, targets, next);
+    return new FaultSpan(id, kind, targets, next);
   }
 }

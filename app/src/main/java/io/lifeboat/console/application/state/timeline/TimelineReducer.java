@@ -140,8 +140,7 @@ public final class TimelineReducer {
     FaultSpan span =
         place < active.size()
             ? active.remove(place).withPhase(change)
-            : new FaultSpan(
-                fact.id(), fact.fault(), fact.kindWord(), fact.targets(), List.of(change));
+            : new FaultSpan(fact.id(), fact.fault(), fact.targets(), List.of(change));
     Chronicle<FaultSpan> ended = before.endedFaults();
     if (fact.phase().isActive()) {
       active.add(place, span);

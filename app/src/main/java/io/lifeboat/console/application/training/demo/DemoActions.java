@@ -239,14 +239,7 @@ final class DemoActions {
       feed(
           executor,
           new Fact.FaultChanged(
-              fault.id(),
-              fault.kind(),
-              fault.targets(),
-              fault.phase(),
-              null,
-              null,
-              Phrase.EMPTY,
-              fault.kindWord()));
+              fault.id(), fault.kind(), fault.targets(), fault.phase(), null, null, Phrase.EMPTY));
     }
     NodeId leader = state.service().leader();
     if (leader != null) {

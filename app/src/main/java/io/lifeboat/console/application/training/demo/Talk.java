@@ -1,11 +1,10 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandType;
-import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -273,12 +272,7 @@ public final class Talk {
       return List.of();
     }
     question.commands.add(command);
-    boolean isDamage =
-        CommandType.of(command)
-            .description()
-            .preconditions()
-            .contains(Precondition.INTACT_MAJORITY);
-    return isDamage && state.switchesOn().contains(SwitchName.AUTO_REPAIR)
+    return Faults.isDamage(command) && state.switchesOn().contains(SwitchName.AUTO_REPAIR)
         ? List.of(new SetSwitch(SwitchName.AUTO_REPAIR, false))
         : List.of();
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "is")
 sealed interface JoinMessage {
   /** Increment this whenever these messages change. */
-  int VERSION = 7;
+  int VERSION = 8;
 
   /** A message from the trainee. */
   sealed interface Up extends JoinMessage {}

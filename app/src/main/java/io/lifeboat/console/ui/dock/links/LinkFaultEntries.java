@@ -2,7 +2,6 @@ package io.lifeboat.console.ui.dock.links;
 
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.console.application.command.AffectedLinks;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
 import java.util.Collection;
@@ -29,7 +28,7 @@ final class LinkFaultEntries {
     return isReported
         || state
             .commandOf(fault)
-            .filter(command -> AffectedLinks.of(command, members).contains(link))
+            .filter(command -> command.affectedLinks(members).contains(link))
             .isPresent();
   }
 }

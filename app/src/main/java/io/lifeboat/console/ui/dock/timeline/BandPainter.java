@@ -117,7 +117,7 @@ final class BandPainter {
   }
 
   private static Text nameOf(FaultSpan fault) {
-    Text name = FaultKindNames.noun(fault.kindWord(), fault.targets());
+    Text name = FaultKindNames.noun(fault.kind(), fault.targets());
     return fault.phase() == FaultPhase.FAILED ? Text.of(TimelineMsg.BAND_FAULT_FAILED, name) : name;
   }
 

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Description.Targets;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
 import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.NemesisCommand.ForceElection;
@@ -137,9 +138,9 @@ public final class Actions {
     for (FileDamage damage : FileDamage.values()) {
       all.add(item(kebabCase(damage), new DamageFiles(node, damage, 0, 1, false)));
     }
-    all.add(fault(CommandKind.WIPE_DISK, node));
+    all.add(fault(NemesisCommand.WipeDisk.class, node));
     all.add(item("change-state", ChangeState.ofPrice(node, false)));
-    all.add(fault(CommandKind.APPLY_WRONGLY, node));
+    all.add(fault(NemesisCommand.ApplyWrongly.class, node));
     return List.copyOf(all);
   }
 
@@ -365,7 +366,8 @@ public final class Actions {
   }
 
   /** A fault on one node. It stays until it is healed, because some take a while to act. */
-  public ActionItem fault(CommandType kind, NodeId node) {
+  public ActionItem fault(Class<? extends Command> record, NodeId node) {
+    CommandType kind = CommandType.of(record);
     return item(kind.word(), kind.createUsual(node, 0));
   }
 }

@@ -27,7 +27,7 @@ public final class FaultFormatter {
         Text.of(
             TimelineMsg.MOMENT_FAULT,
             fault.id(),
-            FaultKindNames.noun(fault.kindWord(), fault.targets()),
+            FaultKindNames.noun(fault.kind(), fault.targets()),
             phase(phaseAt(fault, micros)));
     Long to = fault.toMicros();
     return to == null

@@ -2,20 +2,19 @@ package io.lifeboat.console.ui.pages.cluster;
 
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.command.NemesisCommand.DamageFiles;
 import io.lifeboat.cluster.command.NemesisCommand.DisturbLinks;
 import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.LoadBurst;
 import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
-import io.lifeboat.cluster.command.NemesisCommand.WipeDisk;
 import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
 import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
 import io.lifeboat.cluster.command.OperatorCommand.StopNode;
+import io.lifeboat.cluster.fault.FaultDescription;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -41,9 +40,8 @@ final class PreviewLayer extends Group {
       case StopNode c -> drawCross(c.node(), layout);
       case RestartNode c -> drawCross(c.node(), layout);
       case RemoveNode c -> drawCross(c.node(), layout);
-      case NemesisCommand.Inject c when isOnProcess(c) -> drawRing(Arguments.of(c).node(), layout);
-      case WipeDisk c -> drawRing(c.node(), layout);
-      case DamageFiles c -> drawRing(c.node(), layout);
+      case NemesisCommand.Inject c when isOnProcessOrFiles(c) ->
+          drawRing(Arguments.of(c).node(), layout);
       case DisturbLinks c ->
           c.links().stream()
               .filter(link -> link.from().compareTo(link.to()) < 0)
@@ -57,9 +55,11 @@ final class PreviewLayer extends Group {
     }
   }
 
-  private static boolean isOnProcess(Command command) {
-    Description description = CommandType.of(command).description();
-    return description.family() == Description.Family.PROCESSES && description.targets().isNode();
+  private static boolean isOnProcessOrFiles(Command command) {
+    FaultDescription fault = Faults.describe(command).orElseThrow();
+    return fault.command().targets().isNode()
+        && (fault.command().family() == Description.Family.PROCESSES
+            || fault.kind().damagesFiles());
   }
 
   /** The sides that the command would leave, which the ring shows in place of the present ones. */

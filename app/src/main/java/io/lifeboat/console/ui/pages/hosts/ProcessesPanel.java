@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.pages.hosts;
 
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DeploymentRows;
@@ -54,12 +54,12 @@ final class ProcessesPanel extends DeploymentPanel {
   @Override
   protected List<ActionItem> actionsFor(NodeId node) {
     return Stream.of(
-            CommandKind.LOSE_HOST,
-            CommandKind.EXHAUST_MEMORY,
-            CommandKind.FILL_DISK,
-            CommandKind.SLOW_DISK,
-            CommandKind.WIPE_DISK,
-            CommandKind.REFUSE_CONNECTIONS)
+            NemesisCommand.LoseHost.class,
+            NemesisCommand.ExhaustMemory.class,
+            NemesisCommand.FillDisk.class,
+            NemesisCommand.SlowDisk.class,
+            NemesisCommand.WipeDisk.class,
+            NemesisCommand.RefuseConnections.class)
         .map(kind -> context.actions().fault(kind, node))
         .toList();
   }

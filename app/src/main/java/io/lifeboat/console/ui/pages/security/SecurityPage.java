@@ -1,10 +1,9 @@
 package io.lifeboat.console.ui.pages.security;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -95,7 +94,7 @@ public final class SecurityPage extends DeploymentPanel {
   @Override
   protected List<ActionItem> actionsFor(NodeId node) {
     Actions actions = context.actions();
-    ActionItem expire = actions.fault(CommandKind.EXPIRE_CERTIFICATE, node);
+    ActionItem expire = actions.fault(NemesisCommand.ExpireCertificate.class, node);
     List<ActionItem> items =
         new ArrayList<>(
             List.of(
@@ -108,10 +107,10 @@ public final class SecurityPage extends DeploymentPanel {
                     expire.refusal(),
                     Text.of(
                         DeploymentMsg.PREVIEW_EXPIRE_ALL,
-                        Hazard.EXPIRE_CERTIFICATE.usualSeconds())),
-                actions.fault(CommandKind.REPLACE_KEY, node),
-                actions.fault(CommandKind.SKEW_CLOCK, node),
-                actions.fault(CommandKind.STRANGER, node)));
+                        NemesisCommand.ExpireCertificate.USUAL_SECONDS)),
+                actions.fault(NemesisCommand.ReplaceKey.class, node),
+                actions.fault(NemesisCommand.SkewClock.class, node),
+                actions.fault(NemesisCommand.Stranger.class, node)));
     if (!isAlwaysOn(context.display().latest())) {
       ActionItem decrypt = actions.item("turn-off-encryption", DECRYPT);
       items.add(
@@ -134,8 +133,8 @@ public final class SecurityPage extends DeploymentPanel {
           .latest()
           .members()
           .all()
-          .forEach(
-              node -> super.run(context.actions().fault(CommandKind.EXPIRE_CERTIFICATE, node)));
+          .forEach(node ->
+              super.run(context.actions().fault(NemesisCommand.ExpireCertificate.class, node)));
     } else {
       super.run(action);
     }

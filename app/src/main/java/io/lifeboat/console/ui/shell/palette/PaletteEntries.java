@@ -1,7 +1,6 @@
 package io.lifeboat.console.ui.shell.palette;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -161,9 +160,9 @@ public final class PaletteEntries {
       // A bridge is a shape of the whole network, so the form offers it.
       if (description.isFault()
           && description.targets().isNode()
-          && kind != CommandKind.BRIDGE
+          && description.type() != NemesisCommand.BridgeNodes.class
           && !listed.contains(kind)) {
-        items.add(actions.fault(kind, node));
+        items.add(actions.fault(description.type(), node));
       }
     }
     return items.stream().map(item -> entry(item, "")).toList();
@@ -196,8 +195,7 @@ public final class PaletteEntries {
       case OperatorCommand.RebuildNode _ -> Glossary.inAllLanguages(SubjectMsg.COMMAND_REBUILD);
       case NemesisCommand.RevertFault _, HealAll _ ->
           Glossary.inAllLanguages(SubjectMsg.COMMAND_REVERT);
-      case NemesisCommand.CauseHazard _ when CommandType.of(command) == CommandKind.FILL_DISK ->
-          Glossary.inAllLanguages(SubjectMsg.COMMAND_FILL_DISK);
+      case NemesisCommand.FillDisk _ -> Glossary.inAllLanguages(SubjectMsg.COMMAND_FILL_DISK);
       default -> List.of();
     };
   }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.side.faults;
 
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.model.DelayShape;
@@ -83,8 +84,8 @@ public record FaultForm(
         false);
   }
 
-  public static FaultForm of(CommandType kind) {
-    return of(FaultType.of(kind));
+  public static FaultForm of(Class<? extends Command> record) {
+    return of(FaultType.of(CommandType.of(record)));
   }
 
   /** A copy that targets this node. */

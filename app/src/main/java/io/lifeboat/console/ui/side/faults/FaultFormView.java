@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.side.faults;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.command.DataLoss;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -55,7 +55,7 @@ final class FaultFormView extends BorderPane {
   private final Label preview = Labels.wrapping("preview-line", "fault-preview");
   private final ActionButton inject;
   private final Confirmation confirm;
-  private FaultForm form = FaultForm.of(CommandKind.KILL);
+  private FaultForm form = FaultForm.of(NemesisCommand.KillNode.class);
   private List<Command> commands = List.of();
 
   FaultFormView(ViewContext context) {

@@ -4,7 +4,6 @@ import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description.Family;
-import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Description.Targets;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Parameter;
@@ -27,12 +26,10 @@ import java.util.stream.Stream;
  */
 public record FaultType(
     String name, CommandType kind, List<Parameter> parameters, Arguments fixed) {
+  private static final CommandType LINKS = CommandType.of(NemesisCommand.DisturbLinks.class);
+
   static final FaultType CUT =
-      new FaultType(
-          "CUT",
-          CommandKind.DISTURB_LINKS,
-          List.of(),
-          Arguments.NONE.with("effect", LinkEffect.CUT));
+      new FaultType("CUT", LINKS, List.of(), Arguments.NONE.with("effect", LinkEffect.CUT));
   public static final FaultType DELAY =
       linkFault("DELAY", link("delayMs", 200), link("jitterMs", 50));
 
@@ -44,8 +41,8 @@ public record FaultType(
           .toList();
 
   private static Stream<FaultType> entriesOf(CommandType kind) {
-    return switch (kind) {
-      case CommandKind.DISTURB_LINKS ->
+    return switch (kind.word()) {
+      case "disturb-links" ->
           Stream.of(
               CUT,
               DELAY,
@@ -54,14 +51,14 @@ public record FaultType(
               linkFault("REORDER", link("reorderPercent", 20), link("reorderMs", 100)),
               linkFault("SLOW", link("bytesPerSecond", 16_000)),
               of(kind));
-      case CommandKind.DAMAGE_FILES -> Stream.of(FileDamage.values()).map(FaultType::of);
+      case "damage-files" -> Stream.of(FileDamage.values()).map(FaultType::of);
       default -> Stream.of(of(kind));
     };
   }
 
   public static FaultType of(CommandType kind) {
     Arguments fixed =
-        kind == CommandKind.CHANGE_STATE
+        kind.description().type() == NemesisCommand.ChangeState.class
             ? Arguments.of(NemesisCommand.ChangeState.ofPrice(NodeId.of(1), false))
             : Arguments.NONE;
     return new FaultType(
@@ -72,7 +69,7 @@ public record FaultType(
   }
 
   static FaultType of(FileDamage damage) {
-    CommandKind kind = CommandKind.DAMAGE_FILES;
+    CommandType kind = CommandType.of(NemesisCommand.DamageFiles.class);
     return new FaultType(
         damage.name(),
         kind,
@@ -81,11 +78,11 @@ public record FaultType(
   }
 
   private static FaultType linkFault(String name, Parameter... parameters) {
-    return new FaultType(name, CommandKind.DISTURB_LINKS, List.of(parameters), Arguments.NONE);
+    return new FaultType(name, LINKS, List.of(parameters), Arguments.NONE);
   }
 
   private static Parameter link(String name, double usual) {
-    return CommandKind.DISTURB_LINKS.description().parameter(name).withUsual(usual);
+    return LINKS.description().parameter(name).withUsual(usual);
   }
 
   Family family() {
@@ -107,7 +104,7 @@ public record FaultType(
 
   /** Whether it damages data and so could destroy the last majority of intact copies. */
   boolean isDestructive() {
-    return kind.description().requires(Precondition.INTACT_MAJORITY);
+    return kind.description().hasEvenIfLast();
   }
 
   boolean addsNode() {

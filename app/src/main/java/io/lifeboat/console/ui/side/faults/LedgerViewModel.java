@@ -49,7 +49,7 @@ record LedgerViewModel(List<Entry> entries) {
   private static Entry entry(InjectedDamage damage) {
     return new Entry(
         damage.node().value(),
-        FaultKindNames.noun(damage.kind().word(), List.of(damage.node())),
+        FaultKindNames.noun(damage.kind(), List.of(damage.node())),
         Text.of(UiMsg.LEDGER_DAMAGED),
         Text.of(UiMsg.LEFT_UNTIL_REPAIRED),
         true,

@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.side.faults;
 
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.console.application.command.NumberInput;
@@ -84,7 +84,7 @@ final class NumbersPart extends FormPart {
       } else {
         getChildren().add(row(input.label(), field(input)));
       }
-      if (isJitter && type.kind() == CommandKind.DISTURB_LINKS) {
+      if (isJitter && type.kind().description().type() == NemesisCommand.DisturbLinks.class) {
         getChildren().add(shapeRow);
       }
     }

@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.side.faults;
 
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.TargetRole;
@@ -40,15 +40,17 @@ public enum Preset {
     Set<NodeId> leader = Set.of(leader(state));
     return switch (this) {
       case ISOLATE_LEADER ->
-          FaultForm.of(CommandKind.ISOLATE).withTargets(TargetChoice.of(TargetRole.LEADER, 0));
+          FaultForm.of(NemesisCommand.IsolateNode.class)
+              .withTargets(TargetChoice.of(TargetRole.LEADER, 0));
       case LEADER_IN_MINORITY -> splitForm(state, voters(state).size() - quorum(state));
       case LEADER_IN_MAJORITY -> splitForm(state, quorum(state));
       // With the leader as the bridge, no message would use the cut links.
       case BRIDGE -> {
         NodeId bridge = RoleTargets.findHealthyFollower(state, leader(state)).orElse(leader(state));
-        yield FaultForm.of(CommandKind.BRIDGE).withTargets(TargetChoice.named(Set.of(bridge)));
+        yield FaultForm.of(NemesisCommand.BridgeNodes.class)
+            .withTargets(TargetChoice.named(Set.of(bridge)));
       }
-      case MAJORITIES_RING -> FaultForm.of(CommandKind.MAJORITIES_RING);
+      case MAJORITIES_RING -> FaultForm.of(NemesisCommand.MajoritiesRing.class);
       case LEADER_DEAF ->
           FaultForm.of(FaultType.CUT).withSides(leader, Set.of()).withDirection(Direction.BACK);
       case LEADER_MUTE ->
@@ -68,7 +70,7 @@ public enum Preset {
         (a.size() < withLeader ? a : b).add(node);
       }
     }
-    return FaultForm.of(CommandKind.PARTITION).withSides(a, b);
+    return FaultForm.of(NemesisCommand.PartitionNodes.class).withSides(a, b);
   }
 
   private static List<NodeId> voters(ConsoleState state) {

@@ -1,7 +1,7 @@
 package io.lifeboat.console.ui.side.faults;
 
-import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description.Targets;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TargetRole;
 import io.lifeboat.console.application.command.RoleTargets;
@@ -31,7 +31,7 @@ final class TargetPart extends FormPart {
 
   private final Choice<Optional<TargetRole>> role;
   private final EndpointToggles nodes;
-  private FaultForm form = FaultForm.of(CommandKind.KILL);
+  private FaultForm form = FaultForm.of(NemesisCommand.KillNode.class);
   private Set<NodeId> chosen = Set.of();
   private long seed;
 

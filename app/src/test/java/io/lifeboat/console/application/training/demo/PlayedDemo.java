@@ -161,8 +161,7 @@ final class PlayedDemo implements AutoCloseable {
   static boolean isFault(StepAction action) {
     NodeId any = NodeId.of(1);
     return switch (action) {
-      case StepAction.OnNodes on -> on.verb().command(any, 0) instanceof NemesisCommand.Inject;
-      case StepAction.OnEach on -> on.command().apply(any) instanceof NemesisCommand.Inject;
+      case StepAction.OnNodes on -> on.command(any) instanceof NemesisCommand.Inject;
       case StepAction.Fixed fixed -> fixed.command() instanceof NemesisCommand.Inject;
       case StepAction.Partition _, StepAction.OnLinks _, StepAction.OnPair _ -> true;
       case StepAction.Restart _, StepAction.Revert _, StepAction.AwaitRecovery _ -> false;

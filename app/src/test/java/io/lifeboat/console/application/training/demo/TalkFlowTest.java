@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -61,7 +62,7 @@ class TalkFlowTest {
     pass(talk, 3);
     assertThat(talk.phase()).isEqualTo(Talk.Phase.SCRIPT);
     assertThat(talk.run().part().say().english()).isEqualTo("B");
-    assertThat(given).map(CommandKind::of).containsExactly(CommandKind.COMPARE);
+    assertThat(given).map(each -> CommandType.of(each)).containsExactly(CommandKind.COMPARE);
 
     pass(talk, 600);
     assertThat(talk.phase()).isEqualTo(Talk.Phase.CLOSING);

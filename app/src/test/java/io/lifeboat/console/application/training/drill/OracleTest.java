@@ -16,7 +16,6 @@ import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.DegradeSwitch;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.OperationEnding;
@@ -133,7 +132,7 @@ class OracleTest {
     Consumer<Fact> tell =
         fact -> witness.onFact(new FactRecord(1, 0, FactRecord.CONDUCTOR, null, fact));
 
-    tell.accept(requested(new NemesisCommand.CauseHazard(N1, Hazard.CORRUPT_STORE, 0, 0)));
+    tell.accept(requested(new NemesisCommand.CorruptStore(N1, 0)));
     tell.accept(requested(new OperatorCommand.ClientWrite("drill/price", "100")));
     tell.accept(new Fact.NodeStarting(N1));
     assertThat(witness.wrongKey(N1)).isPresent();

@@ -11,7 +11,6 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.ClientOperation;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
@@ -96,8 +95,7 @@ final class OracleWitness implements FactListener {
       case NemesisCommand.DamageFiles c -> spoiled.put(c.node(), true);
       case NemesisCommand.TearStore c -> spoiled.put(c.node(), true);
       case NemesisCommand.WipeDisk c -> spoiled.put(c.node(), true);
-      case NemesisCommand.CauseHazard c when c.hazard() == Hazard.CORRUPT_STORE ->
-          noteWrongKey(c.node(), "drill/price", true);
+      case NemesisCommand.CorruptStore c -> noteWrongKey(c.node(), "drill/price", true);
       case NemesisCommand.ChangeState c -> noteWrongKey(c.node(), c.key(), false);
       case NemesisCommand.ApplyWrongly c -> noteWrongKey(c.node(), c.key(), false);
       default -> {}

@@ -84,6 +84,6 @@ class LaneRowsTest {
     PhaseChange begin = new PhaseChange(FaultPhase.RUNNING, from, 1);
     List<PhaseChange> phases =
         to == null ? List.of(begin) : List.of(begin, new PhaseChange(FaultPhase.COMPLETED, to, 2));
-    return new FaultSpan(id, FaultKind.KILL, "kill", List.of(NodeId.of(1)), phases);
+    return new FaultSpan(id, FaultKind.KILL, List.of(NodeId.of(1)), phases);
   }
 }

@@ -2,7 +2,7 @@ package io.lifeboat.console.ui.pages.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
@@ -179,7 +179,8 @@ class OnePictureTest {
           isAllowedIf(hasQuorum, palette.item("add", new OperatorCommand.AddNode(SPARE)), state));
       agrees.put("recover", isAllowedIf(!hasQuorum, palette.recoverQuorum(node), state));
       agrees.put(
-          "wipe", isAllowedIf(hasSpareCopy, palette.fault(CommandKind.WIPE_DISK, node), state));
+          "wipe",
+          isAllowedIf(hasSpareCopy, palette.fault(NemesisCommand.WipeDisk.class, node), state));
       agrees.put("repair", damaged.contains(node) || !palette.repair(node).isPossible());
       return agrees.keySet().stream().filter(name -> !agrees.get(name)).toList();
     }

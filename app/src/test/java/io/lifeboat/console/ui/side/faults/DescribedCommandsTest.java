@@ -10,11 +10,8 @@ import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Parameter;
-import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fault.FaultDescription;
 import io.lifeboat.cluster.fault.Faults;
-import io.lifeboat.cluster.model.FaultKind;
-import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -23,12 +20,10 @@ import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.scenario.StepOrder;
 import io.lifeboat.cluster.scenario.Target;
 import io.lifeboat.cluster.text.JsonMappers;
-import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.NumberInput;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.state.Reserve;
 import io.lifeboat.console.application.state.narration.CommandKey;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
@@ -88,8 +83,9 @@ class DescribedCommandsTest {
 
   @Test
   void formRefusesFlapPeriodThatClusterRefuses() {
-    Parameter period = CommandKind.FLAP_LEADER.description().parameter("periodMs");
-    FaultForm form = FaultForm.of(CommandKind.FLAP_LEADER).withParameterText(period, "1");
+    Parameter period =
+        CommandType.of(NemesisCommand.FlapLeader.class).description().parameter("periodMs");
+    FaultForm form = FaultForm.of(NemesisCommand.FlapLeader.class).withParameterText(period, "1");
 
     assertThat(Messages.strict(Language.ENGLISH).format(FaultPlan.of(form, STATE, 0).problem()))
         .isEqualTo("Every: enter a whole number of at least 200.");
@@ -122,12 +118,12 @@ class DescribedCommandsTest {
   @ParameterizedTest
   @MethodSource("faults")
   void everyFaultHasItsNamesAndAKnownDiagnosis(FaultDescription fault) {
-    assertThat(FaultKindNames.noun(fault.kindWord(), List.of(N2)).key())
-        .isEqualTo(CommandKey.FAULT.of(fault.kindWord()));
+    assertThat(FaultKindNames.noun(fault.kind(), List.of(N2)).key())
+        .isEqualTo(CommandKey.FAULT.of(fault.kind()));
     assertComplete(
         List.of(
-            FaultKindNames.noun(fault.kindWord(), List.of(N2)),
-            FaultKindNames.label(fault.kindWord(), List.of(N2))));
+            FaultKindNames.noun(fault.kind(), List.of(N2)),
+            FaultKindNames.label(fault.kind(), List.of(N2))));
     if (fault.diagnosis() != null) {
       assertThat(MalfunctionKind.ofWord(fault.diagnosis())).as(fault.diagnosis()).isPresent();
     }
@@ -142,29 +138,6 @@ class DescribedCommandsTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> CommandKey.DO.of("my-fault"))
         .withMessage("commands.properties lacks the key do-my-fault");
-  }
-
-  @Test
-  void faultOfAnotherVersionIsShownByItsWord() {
-    Command command = new NemesisCommand.InjectFault("flood", N2, Map.of(), false, 0);
-    Fact running =
-        new Fact.FaultChanged(
-            "f1",
-            FaultKind.OTHER,
-            List.of(N2),
-            FaultPhase.RUNNING,
-            null,
-            null,
-            Phrase.EMPTY,
-            "flood");
-    ConsoleState state = Facts.healthy(3).add(running).state();
-    Messages english = Messages.strict(Language.ENGLISH);
-
-    assertThat(english.format(CommandText.of(command).request()))
-        .isEqualTo("inject the fault “flood”");
-    assertThat(english.format(FaultNames.of(state.faults().getFirst(), state)))
-        .isEqualTo("fault “flood” on n2");
-    assertThat(Reserve.marginOf(state)).isZero();
   }
 
   private static void assertComplete(List<Text> texts) {
@@ -191,7 +164,7 @@ class DescribedCommandsTest {
     if (type.kind().description().hasDuration()) {
       step.put(Arguments.DURATION, DURATION_MS);
     }
-    if (type.kind() == CommandKind.DAMAGE_FILES) {
+    if (type.kind().description().type() == NemesisCommand.DamageFiles.class) {
       step.put("damage", "flip-bits");
     }
     type.parameters().forEach(each -> step.put(each.name(), each.usual()));

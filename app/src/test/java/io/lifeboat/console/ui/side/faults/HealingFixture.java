@@ -15,7 +15,6 @@ import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.PolicyLanguage;
@@ -122,8 +121,7 @@ public abstract class HealingFixture {
         createSnapshot(files.node());
       }
       run(command);
-      if (command instanceof NemesisCommand.CauseHazard cause
-          && cause.hazard() == Hazard.REFUSE_CONNECTIONS) {
+      if (command instanceof NemesisCommand.RefuseConnections cause) {
         // Only a new connection shows this fault.
         cluster.submit(new OperatorCommand.RestartNode(cause.node(), 0));
       }

@@ -3,7 +3,6 @@ package io.lifeboat.console.ui.side.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -17,6 +16,7 @@ import io.lifeboat.cluster.command.NemesisCommand.Overload;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
 import io.lifeboat.cluster.command.NemesisCommand.WipeDisk;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.fact.Fact;
@@ -93,7 +93,7 @@ class NemesisViewModelsTest {
   @Test
   void rejectsEmptyGroup() {
     ConsoleState state = Facts.healthy(3).state();
-    FaultForm one = FaultForm.of(CommandKind.PARTITION).withEndpointInSideA(N1, true);
+    FaultForm one = FaultForm.of(NemesisCommand.PartitionNodes.class).withEndpointInSideA(N1, true);
 
     assertThat(plan(one, state).problem()).isNotNull();
     assertThat(plan(one.withEndpointInSideB(N2, true), state).commands())
@@ -148,9 +148,11 @@ class NemesisViewModelsTest {
   void resolvesRoleAmongEligibleNodes() {
     ConsoleState state = Facts.healthy(5).killed(4).state();
     FaultForm start =
-        FaultForm.of(CommandKind.START).withTargets(TargetChoice.of(TargetRole.ALL, 0));
+        FaultForm.of(OperatorCommand.StartNode.class)
+            .withTargets(TargetChoice.of(TargetRole.ALL, 0));
     FaultForm kill =
-        FaultForm.of(CommandKind.KILL).withTargets(TargetChoice.of(TargetRole.LEADER, 0));
+        FaultForm.of(NemesisCommand.KillNode.class)
+            .withTargets(TargetChoice.of(TargetRole.LEADER, 0));
 
     assertThat(plan(start, state).commands()).containsExactly(new StartNode(NodeId.of(4)));
     assertThat(plan(kill, state).commands()).containsExactly(new KillNode(N1, 5_000));

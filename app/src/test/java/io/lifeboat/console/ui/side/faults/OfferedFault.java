@@ -2,9 +2,10 @@ package io.lifeboat.console.ui.side.faults;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.CommandType;
+import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.model.Hazard;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -33,7 +34,7 @@ public record OfferedFault(
                 "strip " + fault, state -> List.of(fault.command(state, 0).orElseThrow())));
   }
 
-  /** The faults of the form, its presets, and the hazards of the palette. */
+  /** The faults of the form, its presets, and those of a node's environment. */
   public static Stream<OfferedFault> elsewhere() {
     return Stream.of(
             FaultType.ALL.stream()
@@ -43,22 +44,33 @@ public record OfferedFault(
                     new OfferedFault(
                         "preset " + preset,
                         state -> FaultPlan.of(preset.form(state), state, 0).commands())),
-            Stream.of(Hazard.values()).map(OfferedFault::of))
+            Stream.of(
+                    "lose-host",
+                    "exhaust-memory",
+                    "fill-disk",
+                    "skew-clock",
+                    "expire-certificate",
+                    "replace-key",
+                    "stranger",
+                    "refuse-connections",
+                    "small-quota",
+                    "corrupt-store")
+                .map(OfferedFault::inEnvironment))
         .flatMap(faults -> faults);
   }
 
-  private static OfferedFault of(Hazard hazard) {
+  private static OfferedFault inEnvironment(String word) {
+    CommandType fault = Faults.named(word).orElseThrow();
+    boolean needsTls = fault.description().requires(Precondition.TLS);
     return new OfferedFault(
-        "hazard " + hazard,
+        "environment " + word,
         config ->
-            config.engine().isExternal() && !hazard.needsSecurity()
+            config.engine().isExternal() && !needsTls
                 ? config
-                : hazard.needsSecurity() || hazard == Hazard.SKEW_CLOCK
+                : needsTls || word.equals("skew-clock")
                     ? config.withTolerance(ToleranceLevel.HIGH)
                     : config.withSize(3).withHosting(Hosting.PROCESSES),
-        state ->
-            List.of(
-                new NemesisCommand.CauseHazard(follower(state), hazard, hazard.usualSeconds(), 0)));
+        state -> List.of(fault.createUsual(follower(state), 0)));
   }
 
   /** Aims at the leader, or at a follower if the console refuses that. */
@@ -66,7 +78,7 @@ public record OfferedFault(
     FaultForm form = FaultForm.of(type).withSides(Set.of(leader(state)), Set.of(follower(state)));
     List<Command> atLeader = aim(form, leader(state), state);
     // With the leader as the bridge, no message would use the cut links.
-    return type.kind() != CommandKind.BRIDGE
+    return type.kind().description().type() != NemesisCommand.BridgeNodes.class
             && CommandService.checkWithAllRights(atLeader.getFirst(), state).isAllowed()
         ? atLeader
         : aim(form, follower(state), state);

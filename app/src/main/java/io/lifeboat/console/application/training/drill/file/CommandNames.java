@@ -12,12 +12,26 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Set;
 
-/** The stable names of commands, as stored in recordings. */
+/** The names of commands in the actions and standards of drills. */
 public final class CommandNames {
   /** It has no {@linkplain #targets targets}, because it changes the whole cluster. */
   static final String RECOVER_QUORUM = "recover-quorum";
+
+  /** Drill files have one name for these faults. */
+  private static final Set<String> HAZARDS =
+      Set.of(
+          "lose-host",
+          "exhaust-memory",
+          "fill-disk",
+          "skew-clock",
+          "expire-certificate",
+          "replace-key",
+          "stranger",
+          "refuse-connections",
+          "small-quota",
+          "corrupt-store");
 
   /** Every command of an operator, except entries of the logbook. */
   static final List<String> ALL = all();
@@ -28,7 +42,8 @@ public final class CommandNames {
     List<String> words = new ArrayList<>();
     List.of(OperatorCommand.class, SwitchCommand.class, NemesisCommand.class)
         .forEach(group -> collect(group, words));
-    return List.copyOf(words);
+    words.add("fault"); // names no command, but drill files may hold it
+    return words.stream().distinct().toList();
   }
 
   private static void collect(Class<?> group, List<String> words) {
@@ -42,7 +57,8 @@ public final class CommandNames {
   }
 
   private static String nameOf(Class<?> kind) {
-    return Objects.requireNonNull(kind.getAnnotation(JsonTypeName.class), kind.getName()).value();
+    String name = kind.getAnnotation(JsonTypeName.class).value();
+    return HAZARDS.contains(name) ? "hazard" : name;
   }
 
   /** The name, such as "start". */
@@ -54,7 +70,8 @@ public final class CommandNames {
   public static List<NodeId> targets(Command command) {
     CommandType kind = CommandType.of(command);
     Targets targets = kind.description().targets();
-    boolean affectsAll = kind == CommandKind.RECOVER_QUORUM || kind == CommandKind.BRIDGE;
+    boolean affectsAll =
+        kind == CommandKind.RECOVER_QUORUM || command instanceof NemesisCommand.BridgeNodes;
     return !affectsAll && (targets.isNode() || targets == Targets.NEW_NODE)
         ? List.of(Arguments.of(command).node())
         : List.of();

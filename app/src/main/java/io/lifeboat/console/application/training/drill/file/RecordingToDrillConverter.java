@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
@@ -98,9 +99,9 @@ public final class RecordingToDrillConverter {
     Map<String, Object> step =
         createStep(
             switch (kind) {
-              case LEADER_KILLED, NODE_KILLED -> CommandKind.KILL;
-              case NODE_FROZEN -> CommandKind.FREEZE;
-              case NODE_ISOLATED -> CommandKind.ISOLATE;
+              case LEADER_KILLED, NODE_KILLED -> "kill";
+              case NODE_FROZEN -> "freeze";
+              case NODE_ISOLATED -> "isolate";
               default -> throw new IllegalArgumentException(kind.word());
             });
     step.put("target", kind == MalfunctionKind.LEADER_KILLED ? "leader" : "follower");
@@ -116,22 +117,18 @@ public final class RecordingToDrillConverter {
 
   /** Null if a drill cannot repeat the command, or its diagnosis would be unclear. */
   private static @Nullable Map<String, Object> toStep(Command command, @Nullable NodeId leader) {
-    return switch (command) {
-      case NemesisCommand.BridgeNodes _,
-          NemesisCommand.MajoritiesRing _,
-          NemesisCommand.SplitVote _,
-          NemesisCommand.HoldMessages _,
-          NemesisCommand.CauseHazard _ ->
-          null;
-      case NemesisCommand.DisturbLinks c -> createLinkStep(c);
-      default -> createDescribedStep(command, leader);
-    };
+    if (Faults.describe(command).filter(fault -> !fault.isDrafted()).isPresent()) {
+      return null;
+    }
+    return command instanceof NemesisCommand.DisturbLinks c
+        ? createLinkStep(c)
+        : createDescribedStep(command, leader);
   }
 
   private static Map<String, Object> createDescribedStep(Command command, @Nullable NodeId leader) {
     CommandType kind = CommandType.of(command);
     Arguments arguments = Arguments.of(command);
-    Map<String, Object> step = createStep(kind);
+    Map<String, Object> step = createStep(kind.word());
     if (kind.description().targets().isNode()) {
       // The leader is named by its role, because another node may lead next time.
       step.put("target", arguments.node().equals(leader) ? "leader" : arguments.node().value());
@@ -153,14 +150,14 @@ public final class RecordingToDrillConverter {
           .ifPresent(share -> step.put("searchPercent", share));
     }
     long durationMs = command instanceof NemesisCommand.Inject fault ? fault.durationMs() : 0;
-    boolean addsLoad = kind == CommandKind.LOAD_BURST || kind == CommandKind.OVERLOAD;
+    boolean addsLoad = Set.of("load-burst", "overload").contains(kind.word());
     return withDuration(step, addsLoad && durationMs == 0 ? LOAD_MS : durationMs);
   }
 
-  private static Map<String, Object> createStep(CommandType kind) {
+  private static Map<String, Object> createStep(String word) {
     Map<String, Object> step = new LinkedHashMap<>();
     step.put("atMs", 0L);
-    step.put("do", kind.word());
+    step.put("do", word);
     return step;
   }
 
@@ -190,7 +187,7 @@ public final class RecordingToDrillConverter {
     }
     Link first = c.links().iterator().next();
     LinkEffect effect = c.effect();
-    Map<String, Object> step = createStep(CommandKind.DISTURB_LINKS);
+    Map<String, Object> step = createStep(CommandType.of(c).word());
     step.put("from", first.from().value());
     step.put("to", both ? first.to().value() : names(to));
     step.put("both", both);
@@ -289,7 +286,7 @@ public final class RecordingToDrillConverter {
   }
 
   private static Map<String, Object> createWriteStep(String key, long atMs) {
-    Map<String, Object> write = createStep(CommandKind.CLIENT_WRITE);
+    Map<String, Object> write = createStep(CommandKind.CLIENT_WRITE.word());
     write.put("atMs", atMs);
     write.put("key", key);
     write.put("value", "1250");

@@ -107,7 +107,6 @@ public final class StepExecutor {
           withoutClient(hasExplicitTarget(on) ? bothSides(order) : order.from());
       case StepAction.OnPair _ -> withoutClient(bothSides(order));
       case StepAction.OnNodes _,
-          StepAction.OnEach _,
           StepAction.Restart _,
           StepAction.Revert _,
           StepAction.AwaitRecovery _,

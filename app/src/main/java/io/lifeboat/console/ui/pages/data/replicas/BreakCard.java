@@ -4,7 +4,6 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.FileDamage;
-import io.lifeboat.cluster.model.Hazard;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.command.RoleTargets;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -78,7 +77,7 @@ final class BreakCard extends Card {
   }
 
   private static Command command(ReplicasMsg fault, NodeId node, ConsoleState state) {
-    Command inStore = new NemesisCommand.CauseHazard(node, Hazard.CORRUPT_STORE, 0, 0);
+    Command inStore = new NemesisCommand.CorruptStore(node, 0);
     return switch (fault) {
       case CHANGE_VALUE ->
           NotOffered.by(state.run().engine(), inStore).isEmpty()

@@ -1,6 +1,6 @@
 package io.lifeboat.console.ui.pages.hosts.etcd;
 
-import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.MemberSettings;
@@ -185,14 +185,14 @@ public final class EtcdPanel extends ScrollPane {
         actions.item("etcd-stop", new OperatorCommand.StopNode(node)),
         actions.item(
             "etcd-reads", new SwitchCommand.SetSwitch(SwitchName.QUORUM_READS, !readsNeedQuorum)),
-        actions.fault(CommandKind.SLOW_DISK, node),
-        actions.fault(CommandKind.STARVE_HOST, node),
-        actions.fault(CommandKind.GROW_STORE, node),
-        actions.fault(CommandKind.SMALL_QUOTA, node),
-        actions.fault(CommandKind.CORRUPT_STORE, node),
-        actions.fault(CommandKind.TEAR_STORE, node),
-        actions.fault(CommandKind.DELETE_WAL, node),
-        actions.fault(CommandKind.WIPE_DISK, node),
-        actions.fault(CommandKind.REFUSE_CONNECTIONS, node));
+        actions.fault(NemesisCommand.SlowDisk.class, node),
+        actions.fault(NemesisCommand.StarveHost.class, node),
+        actions.fault(NemesisCommand.GrowStore.class, node),
+        actions.fault(NemesisCommand.SmallQuota.class, node),
+        actions.fault(NemesisCommand.CorruptStore.class, node),
+        actions.fault(NemesisCommand.TearStore.class, node),
+        actions.fault(NemesisCommand.DeleteWal.class, node),
+        actions.fault(NemesisCommand.WipeDisk.class, node),
+        actions.fault(NemesisCommand.RefuseConnections.class, node));
   }
 }
