@@ -126,6 +126,20 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The English texts of phrases, which stand next to their translations. -->
+      <resource>
+        <directory>../assets/src/main/resources/io/lifeboat/assets/messages</directory>
+        <targetPath>io/lifeboat/cluster/text</targetPath>
+        <includes>
+          <include>explanations.properties</include>
+          <include>mistakes.properties</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>

@@ -49,7 +49,7 @@ public final class FakeAuditedCluster implements AuditedCluster {
 
   @Override
   public CompletionStage<Void> start() {
-    tell(new Fact.ClusterStarting(config.nodes(), 500, 100, false, config.seed()));
+    tell(new Fact.ClusterStarting(config.nodes(), 500, 100, false, config.seed(), null, null));
     if (!starts) {
       return CompletableFuture.failedFuture(new IllegalStateException("no port"));
     }
@@ -64,7 +64,7 @@ public final class FakeAuditedCluster implements AuditedCluster {
   @Override
   public Submission submit(Command command, Actor actor) {
     CommandId id = new CommandId("c" + ++commands);
-    tell(new Fact.CommandRequested(id, command, actor));
+    tell(new Fact.CommandRequested(id, command, actor, null));
     if (command instanceof OperatorCommand.SetWorkload) {
       tell(new Fact.ClientOperations(250, 3, 4, 0, 0, 0, 0, 900, 1_000, 1_100));
       config.nodes().forEach(node -> tell(new Fact.ReplicaDigest(node, 9, "0000000000000001")));
@@ -78,7 +78,7 @@ public final class FakeAuditedCluster implements AuditedCluster {
   /** Each fact is a millisecond after the one before: the seed says how long the election takes. */
   private void failover(NodeId lost) {
     NodeId heir = NodeId.of(1);
-    tell(new Fact.NodeKilled(lost));
+    tell(new Fact.NodeKilled(lost, null));
     for (int i = 0; i <= config.seed(); i++) {
       tell(new Fact.MessageSent(heir, NodeId.of(3), MessageKind.POLL, 1));
     }

@@ -1,6 +1,8 @@
 package io.lifeboat.console.cli;
 
 import static io.lifeboat.console.cli.CommandRun.outputOf;
+import static io.lifeboat.console.cli.StoredKeys.assertHolds;
+import static io.lifeboat.console.cli.StoredKeys.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.recovery.backup.BackupFolder;
@@ -9,11 +11,9 @@ import io.lifeboat.console.OpenFileRules;
 import io.lifeboat.console.application.Released;
 import io.lifeboat.console.application.training.drill.play.DrillHistory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** What version 1.1.0 (55927ab) has stored opens, whole. */
 @Timeout(300)
@@ -101,24 +100,6 @@ class FifthReleaseFilesTest {
             new DrillHistory(Path.of(file("home/data/lifeboat/drill-history.jsonl"))).load().done())
         .hasSize(11);
     assertThat(outputOf("check", file("commented-scenario.json"))).contains("3 steps, 2 checks");
-  }
-
-  private static ObjectNode read(String key, @Nullable String value) {
-    return JsonMapper.shared()
-        .createObjectNode()
-        .put("do", "client-read")
-        .put("key", key)
-        .put("expectValue", value);
-  }
-
-  private static void assertHolds(String data, ObjectNode... steps) throws IOException {
-    ObjectNode scenario =
-        JsonMapper.shared().createObjectNode().put("name", "read").put("durationMs", 1_000);
-    scenario.putObject("workload").put("enabled", false);
-    scenario.putArray("steps").addAll(List.of(steps));
-    scenario.putArray("checks").addObject().put("name", "unavailable-at-most").put("ms", 60_000);
-    Path file = Files.writeString(directory.resolve("read.json"), scenario.toString());
-    assertThat(outputOf("run", file.toString(), "--data", data)).contains("Verdict: holds");
   }
 
   private static String file(String name) {

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
@@ -70,7 +71,7 @@ class AlarmsTest extends GuiTest {
     press(KeyCode.A);
     await("why nothing happens", () -> textOf("message").startsWith("There is no alarm"));
     loseTwo();
-    cluster.tell(new Fact.NodeQuarantined(NodeId.of(3), "damaged"));
+    cluster.tell(new Fact.NodeQuarantined(NodeId.of(3), Phrase.verbatim("damaged")));
     cluster.calm(3);
     await("both alarms", () -> line(AlarmKind.QUORUM_LOST).isPresent());
     await("one more", () -> banner().contains("more alarm"));

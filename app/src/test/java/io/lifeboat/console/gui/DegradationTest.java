@@ -107,8 +107,8 @@ class DegradationTest extends GuiTest {
 
   @Test
   void switchActsLocallyWithoutQuorum() {
-    cluster.tell(new Fact.NodeKilled(NodeId.of(2)));
-    cluster.tell(new Fact.NodeKilled(NodeId.of(3)));
+    cluster.tell(new Fact.NodeKilled(NodeId.of(2), null));
+    cluster.tell(new Fact.NodeKilled(NodeId.of(3), null));
     await("no quorum", () -> state().service().margin() < 0);
 
     click("degrade-shed-batch");
@@ -189,10 +189,10 @@ class DegradationTest extends GuiTest {
         "the tab", () -> textOf("degradation-level").equals("The service level is not known yet"));
     cluster.tell(
         new Fact.TreatmentsChanged(
-            Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 12)));
+            Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 12), null));
     cluster.tell(
         new Fact.TreatmentsChanged(
-            Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 12)));
+            Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 12), null));
     cluster.tell(Degradations.level(ServiceLevel.READ_ONLY, TreatmentCause.NO_QUORUM));
 
     await("the level", () -> textOf("degradation-level").equals("Read-only · 0 s · no quorum"));

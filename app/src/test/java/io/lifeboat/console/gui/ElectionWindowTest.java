@@ -57,7 +57,7 @@ class ElectionWindowTest extends GuiTest {
     open(cluster, 1280, 640);
     awaitLeader(NodeId.of(1));
     cluster.calm(1);
-    cluster.tell(new Fact.NodeKilled(NodeId.of(1)));
+    cluster.tell(new Fact.NodeKilled(NodeId.of(1), null));
     await("the kill", () -> state().service().leader() == null);
     cluster.tell(
         new Fact.LeaderHeard(NodeId.of(2), NodeId.of(1), 1, state().nowMicros() - 600_000));

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import javafx.geometry.Point2D;
 import javafx.scene.input.KeyCode;
@@ -67,7 +68,7 @@ class FaultStripTest extends GuiTest {
 
     cluster.tell(
         new Fact.FaultChanged(
-            "f1", FaultKind.ISOLATE, List.of(N5), FaultPhase.COMPLETED, null, null));
+            "f1", FaultKind.ISOLATE, List.of(N5), FaultPhase.COMPLETED, null, Phrase.EMPTY));
     await("its end", () -> find("chip-end-f1").isDisabled());
     awaitFrames();
     assertThat(onFx(() -> at("chip-end-f2", 0, 0))).isEqualTo(second);

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,12 @@ class HealAllButtonTest extends GuiTest {
     // The scripted cluster never ends this fault, so the first healing goes on.
     scripted.tell(
         new Fact.FaultChanged(
-            "stuck", FaultKind.FREEZE, List.of(NodeId.of(5)), FaultPhase.INJECTING, null, null));
+            "stuck",
+            FaultKind.FREEZE,
+            List.of(NodeId.of(5)),
+            FaultPhase.INJECTING,
+            null,
+            Phrase.EMPTY));
     await("the fault", () -> state().faults().size() == 1);
     click("heal-all");
     await("the first healing", () -> state().areFaultsLocked());
@@ -40,7 +46,8 @@ class HealAllButtonTest extends GuiTest {
     awaitLeader(NodeId.of(1));
     List<NodeId> nodes = List.of(NodeId.of(5));
     scripted.tell(
-        new Fact.FaultChanged("slow", FaultKind.FREEZE, nodes, FaultPhase.INJECTING, null, null));
+        new Fact.FaultChanged(
+            "slow", FaultKind.FREEZE, nodes, FaultPhase.INJECTING, null, Phrase.EMPTY));
     await("the fault", () -> state().faults().size() == 1);
     click("heal-all");
     await("the healing", () -> textOf("headline").startsWith("Healing: a fault"));
@@ -48,7 +55,8 @@ class HealAllButtonTest extends GuiTest {
     await("its echo", () -> textOf("message").startsWith("Healing"));
 
     scripted.tell(
-        new Fact.FaultChanged("slow", FaultKind.FREEZE, nodes, FaultPhase.COMPLETED, null, null));
+        new Fact.FaultChanged(
+            "slow", FaultKind.FREEZE, nodes, FaultPhase.COMPLETED, null, Phrase.EMPTY));
     scripted.calm(10);
 
     await("the result", () -> textOf("message").startsWith("Back to normal"));

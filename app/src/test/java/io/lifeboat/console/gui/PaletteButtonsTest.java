@@ -8,6 +8,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import io.lifeboat.console.ui.shell.palette.ButtonEntries;
@@ -79,7 +80,12 @@ class PaletteButtonsTest extends WholeWindowTest {
     NodeId damaged = NodeId.of(4);
     cluster.tell(
         new Fact.FaultChanged(
-            "f1", FaultKind.STATE, List.of(damaged), FaultPhase.COMPLETED, null, "price"));
+            "f1",
+            FaultKind.STATE,
+            List.of(damaged),
+            FaultPhase.COMPLETED,
+            null,
+            Phrase.verbatim("price")));
     await("the damage", () -> state().cluster().isDamaged(damaged));
     awaitFrames();
     click("node-n1");

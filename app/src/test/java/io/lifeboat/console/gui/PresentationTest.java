@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
@@ -451,7 +452,7 @@ class PresentationTest extends GuiTest {
     await("how to go on", () -> textOf("caption-line").startsWith("→ back to part 1"));
     cluster.tell(
         new Fact.FaultChanged(
-            "f1", FaultKind.KILL, List.of(NodeId.of(4)), FaultPhase.COMPLETED, null, null));
+            "f1", FaultKind.KILL, List.of(NodeId.of(4)), FaultPhase.COMPLETED, null, Phrase.EMPTY));
     pressAfterPause(KeyCode.RIGHT);
     await(
         "n4 runs",

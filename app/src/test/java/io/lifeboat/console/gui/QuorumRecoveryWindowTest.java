@@ -62,7 +62,7 @@ class QuorumRecoveryWindowTest extends GuiTest {
     click("recover-quorum-n1");
     click("recover-confirm");
     await("the command", () -> cluster.asked().contains(new RecoverQuorum(N1)));
-    cluster.tell(new Fact.QuorumRecovered(N1, 40, OTHERS, 0, "before-recovery-1"));
+    cluster.tell(new Fact.QuorumRecovered(N1, 40, OTHERS, 0, "before-recovery-1", null));
     await("one member", () -> state().members().all().size() == 1);
     await("no second offer", () -> !isThere("recover-quorum-n1"));
   }

@@ -32,6 +32,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -110,7 +111,7 @@ public final class ScriptedCluster implements Cluster {
 
   /** The first facts: nodes are starting. */
   private synchronized void begin() {
-    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1));
+    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1, null, null));
     nodes.forEach(node -> tell(new Fact.NodeStarting(node)));
     tell(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT));
   }
@@ -165,7 +166,7 @@ public final class ScriptedCluster implements Cluster {
     links.add(
         new LinkTraffic(NodeId.CLIENT, leader, Map.of(MessageKind.CLIENT, 25L), 0, null, null));
     tell(new Fact.Traffic(500, links));
-    tell(new Fact.WritesCounted(commit, 0L));
+    tell(new Fact.WritesCounted(commit, 0L, null, null));
     tell(
         new Fact.ClientOperations(
             500,
@@ -231,7 +232,7 @@ public final class ScriptedCluster implements Cluster {
   public synchronized Submission submit(Command command, Actor actor) {
     asked.add(command);
     CommandId id = new CommandId("c" + asked.size());
-    tell(new Fact.CommandRequested(id, command, actor), id);
+    tell(new Fact.CommandRequested(id, command, actor, null), id);
     play(command, id);
     tell(new Fact.CommandCompleted(id, Outcome.Ok.PLAIN), id);
     return new Submission(id, CompletableFuture.completedStage(Outcome.Ok.PLAIN));
@@ -332,7 +333,7 @@ public final class ScriptedCluster implements Cluster {
     if (was != null) {
       tell(
           new Fact.FaultChanged(
-              fault, was.fault(), was.targets(), FaultPhase.COMPLETED, null, null),
+              fault, was.fault(), was.targets(), FaultPhase.COMPLETED, null, Phrase.EMPTY),
           id);
     }
   }
@@ -345,7 +346,7 @@ public final class ScriptedCluster implements Cluster {
 
   private void kill(KillNode kill, CommandId id) {
     fault(FaultKind.KILL, List.of(kill.node()), kill.durationMs(), id);
-    tell(new Fact.NodeKilled(kill.node()), id);
+    tell(new Fact.NodeKilled(kill.node(), null), id);
     silent.add(kill.node());
     if (kill.node().equals(leader)) {
       pass(620);
@@ -358,9 +359,13 @@ public final class ScriptedCluster implements Cluster {
   private void fault(FaultKind kind, List<NodeId> targets, long durationMs, CommandId id) {
     faults++;
     Long left = durationMs == 0 ? null : Long.valueOf(durationMs);
-    tell(new Fact.FaultChanged("f" + faults, kind, targets, FaultPhase.INJECTING, left, null), id);
+    tell(
+        new Fact.FaultChanged(
+            "f" + faults, kind, targets, FaultPhase.INJECTING, left, Phrase.EMPTY),
+        id);
     Fact.FaultChanged verified =
-        new Fact.FaultChanged("f" + faults, kind, targets, FaultPhase.VERIFIED, left, "seen");
+        new Fact.FaultChanged(
+            "f" + faults, kind, targets, FaultPhase.VERIFIED, left, Phrase.verbatim("seen"));
     open.put(verified.id(), verified);
     tell(verified, id);
   }

@@ -24,6 +24,7 @@ import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SegmentSummary;
+import io.lifeboat.cluster.text.Phrase;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -92,7 +93,7 @@ final class ScriptedDamage {
 
   private Fact.RepairChanged repair(NodeId node, RepairPhase phase) {
     return new Fact.RepairChanged(
-        node, RepairKind.REBUILD, phase, "as a fresh learner", found.get(node));
+        node, RepairKind.REBUILD, phase, Phrase.verbatim("as a fresh learner"), found.get(node));
   }
 
   private List<Fact> scrubbed(NodeId node) {

@@ -25,7 +25,7 @@ class TallyTest extends GuiTest {
   /** n1 is gone; these ask everybody, get one yes and one no each, and wait for the rest. */
   private void asked(int... candidates) {
     int nodes = cluster.config().nodes().size();
-    cluster.tell(new Fact.NodeKilled(NodeId.of(1)));
+    cluster.tell(new Fact.NodeKilled(NodeId.of(1), null));
     for (int candidate : candidates) {
       NodeId from = NodeId.of(candidate);
       cluster.tell(new Fact.RoleChanged(from, Role.CANDIDATE, 2));
@@ -57,7 +57,7 @@ class TallyTest extends GuiTest {
     await("the votes", () -> isThere("tally-n3"));
 
     NodeId candidate = NodeId.of(3);
-    cluster.tell(new Fact.NodeKilled(candidate));
+    cluster.tell(new Fact.NodeKilled(candidate, null));
     await("the kill", () -> state().elections().roundOf(candidate) == null);
     awaitFrames();
     assertThat(isThere("tally-n3")).isFalse();
@@ -106,8 +106,8 @@ class TallyTest extends GuiTest {
   void talliesAvoidClientsQueueWithoutQuorum() throws Exception {
     open(cluster, 1280, 640);
     awaitLeader(NodeId.of(1));
-    cluster.tell(new Fact.NodeKilled(NodeId.of(2)));
-    cluster.tell(new Fact.NodeKilled(NodeId.of(5)));
+    cluster.tell(new Fact.NodeKilled(NodeId.of(2), null));
+    cluster.tell(new Fact.NodeKilled(NodeId.of(5), null));
     asked(3, 4);
     await("the votes", () -> isThere("tally-n3") && isThere("tally-n4"));
 

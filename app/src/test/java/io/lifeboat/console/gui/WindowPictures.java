@@ -173,7 +173,7 @@ class WindowPictures extends GuiTest {
     cluster.tell(new Fact.SteppedDown(NodeId.of(1), 5));
     cluster.elect(NodeId.of(4));
     cluster.calm(4);
-    cluster.tell(new Fact.NodeKilled(NodeId.of(4)));
+    cluster.tell(new Fact.NodeKilled(NodeId.of(4), null));
     cluster.pass(380);
     cluster.tell(new Fact.MessageSent(NodeId.of(5), NodeId.of(1), MessageKind.VOTE, 7));
     cluster.pass(250);

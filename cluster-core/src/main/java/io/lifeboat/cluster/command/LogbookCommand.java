@@ -1,9 +1,7 @@
 package io.lifeboat.cluster.command;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import com.fasterxml.jackson.annotation.Nulls;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,19 +51,12 @@ public sealed interface LogbookCommand extends Command {
    * @param drill its name
    * @param seed for the random choices of the drill
    * @param definition the complete file, so that a recording can be scored without it
-   * @param rules the version of the scoring rules that judge this play; 0 up to release 1.2.0
+   * @param ruling null for a play that is judged by its definition and all rules
    */
   @JsonTypeName("begin-drill")
-  record BeginDrill(
-      String drill,
-      long seed,
-      String definition,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) int rules)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record BeginDrill(String drill, long seed, String definition, @Nullable Ruling ruling)
       implements LogbookCommand {
-    public BeginDrill(String drill, long seed, String definition) {
-      this(drill, seed, definition, 0);
-    }
-
     @Override
     public AccessRole requiredRole() {
       return AccessRole.INSTRUCTOR;
@@ -154,6 +145,15 @@ public sealed interface LogbookCommand extends Command {
   /** A drill has ended. */
   @JsonTypeName("end-drill")
   record EndDrill(DrillEnd reason) implements LogbookCommand {}
+
+  /** The result of the drill that has just ended. It stands even if the rules change. */
+  @JsonTypeName("final-score")
+  record FinalScore(int points, int of, boolean passed) implements LogbookCommand {
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.INSTRUCTOR;
+    }
+  }
 
   enum DrillEnd {
     /** All tasks have ended, completed or not. */

@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "outcome")
 public sealed interface Outcome {
 
-  /** Details in English; may be empty. */
-  String detail();
-
-  /** The same as a code with arguments. */
+  /** May be empty. */
   Phrase explanation();
+
+  /** The explanation in English. */
+  default String detail() {
+    return explanation().toString();
+  }
 
   /**
    * Whether the command failed after it had changed something. That is an {@link Info}, because a
@@ -27,53 +29,15 @@ public sealed interface Outcome {
   }
 
   @JsonTypeName("ok")
-  record Ok(String detail, Phrase explanation) implements Outcome {
+  record Ok(Phrase explanation) implements Outcome {
     public static final Ok PLAIN = new Ok(Phrase.EMPTY);
-
-    public Ok {
-      explanation = LegacySentences.orParse(explanation, detail);
-    }
-
-    public Ok(Phrase explanation) {
-      this(explanation.toString(), explanation);
-    }
-
-    public Ok(String detail) {
-      this(detail, LegacySentences.orParse(null, detail));
-    }
   }
 
   /** The command had no effect and will have none. */
   @JsonTypeName("fail")
-  record Fail(FailReason reason, String detail, Phrase explanation) implements Outcome {
-
-    public Fail {
-      explanation = LegacySentences.orParse(explanation, detail);
-    }
-
-    public Fail(FailReason reason, Phrase explanation) {
-      this(reason, explanation.toString(), explanation);
-    }
-
-    public Fail(FailReason reason, String detail) {
-      this(reason, detail, LegacySentences.orParse(null, detail));
-    }
-  }
+  record Fail(FailReason reason, Phrase explanation) implements Outcome {}
 
   /** The effect is not known, or the command is only {@linkplain #isPartlyDone partly done}. */
   @JsonTypeName("info")
-  record Info(String detail, Phrase explanation) implements Outcome {
-
-    public Info {
-      explanation = LegacySentences.orParse(explanation, detail);
-    }
-
-    public Info(Phrase explanation) {
-      this(explanation.toString(), explanation);
-    }
-
-    public Info(String detail) {
-      this(detail, LegacySentences.orParse(null, detail));
-    }
-  }
+  record Info(Phrase explanation) implements Outcome {}
 }

@@ -42,7 +42,7 @@ final class DamageReducer {
       return known;
     }
     KnownDamage.OpenFault before = known.faults().get(f.id());
-    boolean hasActed = f.evidence() != null || (before != null && before.hasActed());
+    boolean hasActed = !f.explanation().isEmpty() || (before != null && before.hasActed());
     KnownDamage next =
         known.withFault(
             f.id(), f.phase().isActive() ? new KnownDamage.OpenFault(f.targets(), hasActed) : null);

@@ -7,7 +7,6 @@ import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.KeyLimits;
-import io.lifeboat.cluster.command.LegacySentences;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.AttemptFigures;
@@ -112,27 +111,6 @@ public sealed interface Fact {
       engine = engine == null ? null : engine.unlessImplied();
     }
 
-    /** A cluster starts on the usual engine of this algorithm. */
-    public ClusterStarting(
-        List<NodeId> nodes,
-        int electionTimeoutMs,
-        int heartbeatMs,
-        boolean flushOnCommit,
-        long seed,
-        @Nullable Algorithm algorithm) {
-      this(nodes, electionTimeoutMs, heartbeatMs, flushOnCommit, seed, algorithm, null);
-    }
-
-    /** A Raft cluster starts. */
-    public ClusterStarting(
-        List<NodeId> nodes,
-        int electionTimeoutMs,
-        int heartbeatMs,
-        boolean flushOnCommit,
-        long seed) {
-      this(nodes, electionTimeoutMs, heartbeatMs, flushOnCommit, seed, null);
-    }
-
     public EngineKind runsOn() {
       return engine == null ? EngineKind.of(consensus()) : engine;
     }
@@ -177,20 +155,7 @@ public sealed interface Fact {
 
   /** The node was not started, to protect its data or because the engine refused. */
   @JsonTypeName("node-start-refused")
-  record NodeStartRefused(NodeId node, String reason, Phrase explanation) implements Fact {
-
-    public NodeStartRefused {
-      explanation = LegacySentences.orParse(explanation, reason);
-    }
-
-    public NodeStartRefused(NodeId node, Phrase explanation) {
-      this(node, explanation.toString(), explanation);
-    }
-
-    public NodeStartRefused(NodeId node, String reason) {
-      this(node, reason, LegacySentences.orParse(null, reason));
-    }
-  }
+  record NodeStartRefused(NodeId node, Phrase explanation) implements Fact {}
 
   @JsonTypeName("node-stopped")
   record NodeStopped(NodeId node) implements Fact {}
@@ -203,28 +168,11 @@ public sealed interface Fact {
   @JsonTypeName("node-killed")
   record NodeKilled(
       NodeId node, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean exited)
-      implements Fact {
-    public NodeKilled(NodeId node) {
-      this(node, null);
-    }
-  }
+      implements Fact {}
 
   /** Why a process ended without a command. It follows the {@link NodeKilled} of that node. */
   @JsonTypeName("node-died")
-  record NodeDied(NodeId node, String reason, Phrase explanation) implements Fact {
-
-    public NodeDied {
-      explanation = LegacySentences.orParse(explanation, reason);
-    }
-
-    public NodeDied(NodeId node, Phrase explanation) {
-      this(node, explanation.toString(), explanation);
-    }
-
-    public NodeDied(NodeId node, String reason) {
-      this(node, reason, LegacySentences.orParse(null, reason));
-    }
-  }
+  record NodeDied(NodeId node, Phrase explanation) implements Fact {}
 
   @JsonTypeName("node-frozen")
   record NodeFrozen(NodeId node) implements Fact {}
@@ -696,11 +644,6 @@ public sealed interface Fact {
       undoneRestores =
           undoneRestores == null || undoneRestores.isEmpty() ? null : List.copyOf(undoneRestores);
     }
-
-    public QuorumRecovered(
-        NodeId node, long lastIndex, List<NodeId> retired, long lostWrites, String folder) {
-      this(node, lastIndex, retired, lostWrites, folder, null);
-    }
   }
 
   // Messages
@@ -848,20 +791,7 @@ public sealed interface Fact {
 
   /** The node was not started, because its files are damaged. The files stay unchanged. */
   @JsonTypeName("node-quarantined")
-  record NodeQuarantined(NodeId node, String reason, Phrase explanation) implements Fact {
-
-    public NodeQuarantined {
-      explanation = LegacySentences.orParse(explanation, reason);
-    }
-
-    public NodeQuarantined(NodeId node, Phrase explanation) {
-      this(node, explanation.toString(), explanation);
-    }
-
-    public NodeQuarantined(NodeId node, String reason) {
-      this(node, reason, LegacySentences.orParse(null, reason));
-    }
-  }
+  record NodeQuarantined(NodeId node, Phrase explanation) implements Fact {}
 
   /** Records of a node's journal that were requested. */
   @JsonTypeName("journal-records")
@@ -948,7 +878,7 @@ public sealed interface Fact {
   /**
    * A repair reached another phase.
    *
-   * @param detail what was done, or why it failed, in English
+   * @param explanation what was done, or why it failed
    * @param foundMicros when the damage was found, on the clock of the facts; null when an operator
    *     started the repair without known damage
    */
@@ -957,33 +887,9 @@ public sealed interface Fact {
       NodeId node,
       RepairKind repair,
       RepairPhase phase,
-      String detail,
-      @Nullable Long foundMicros,
-      Phrase explanation)
-      implements Fact {
-
-    public RepairChanged {
-      explanation = LegacySentences.orParse(explanation, detail);
-    }
-
-    public RepairChanged(
-        NodeId node,
-        RepairKind repair,
-        RepairPhase phase,
-        Phrase explanation,
-        @Nullable Long foundMicros) {
-      this(node, repair, phase, explanation.toString(), foundMicros, explanation);
-    }
-
-    public RepairChanged(
-        NodeId node,
-        RepairKind repair,
-        RepairPhase phase,
-        String detail,
-        @Nullable Long foundMicros) {
-      this(node, repair, phase, detail, foundMicros, LegacySentences.orParse(null, detail));
-    }
-  }
+      Phrase explanation,
+      @Nullable Long foundMicros)
+      implements Fact {}
 
   /**
    * All backups in the data directory, the oldest first, also those of earlier runs.
@@ -1024,11 +930,7 @@ public sealed interface Fact {
       BackupInfo backup,
       long index,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long undoneWrites)
-      implements Fact {
-    public BackupRestored(BackupInfo backup, long index) {
-      this(backup, index, null);
-    }
-  }
+      implements Fact {}
 
   /**
    * How many acknowledged writes a restore would undo. Each later write adds one to every count.
@@ -1059,15 +961,6 @@ public sealed interface Fact {
       by = by == Actor.OPERATOR ? null : by;
     }
 
-    public CommandRequested(CommandId id, Command command, @Nullable Actor by) {
-      this(id, command, by, null);
-    }
-
-    /** A command of the operator. */
-    public CommandRequested(CommandId id, Command command) {
-      this(id, command, null);
-    }
-
     public Actor actor() {
       return by == null ? Actor.OPERATOR : by;
     }
@@ -1081,8 +974,7 @@ public sealed interface Fact {
    *
    * @param id "f1", "f2" …
    * @param remainingMs time until it reverts automatically, or null when it stays until reverted
-   * @param evidence what verified the fault or why it failed, in English; else null
-   * @param name the fault's word if its kind is {@link FaultKind#OTHER}; else null
+   * @param explanation what verified the fault or why it failed; else empty
    */
   @JsonTypeName("fault-changed")
   record FaultChanged(
@@ -1091,46 +983,10 @@ public sealed interface Fact {
       List<NodeId> targets,
       FaultPhase phase,
       @Nullable Long remainingMs,
-      @Nullable String evidence,
-      Phrase explanation,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String name)
+      Phrase explanation)
       implements Fact {
     public FaultChanged {
       targets = List.copyOf(targets);
-      explanation = LegacySentences.orParse(explanation, evidence);
-    }
-
-    public FaultChanged(
-        String id,
-        FaultKind fault,
-        List<NodeId> targets,
-        FaultPhase phase,
-        @Nullable Long remainingMs,
-        @Nullable String evidence,
-        Phrase explanation) {
-      this(id, fault, targets, phase, remainingMs, evidence, explanation, null);
-    }
-
-    public FaultChanged(
-        String id,
-        FaultKind fault,
-        List<NodeId> targets,
-        FaultPhase phase,
-        @Nullable Long remainingMs,
-        @Nullable String evidence) {
-      this(
-          id,
-          fault,
-          targets,
-          phase,
-          remainingMs,
-          evidence,
-          LegacySentences.orParse(null, evidence));
-    }
-
-    /** The word of its kind. Only {@link FaultKind#OTHER} has a {@code name} in its place. */
-    public String kindWord() {
-      return name != null ? name : fault.word();
     }
   }
 
@@ -1204,10 +1060,6 @@ public sealed interface Fact {
     public TreatmentsChanged {
       classes = List.copyOf(classes);
     }
-
-    public TreatmentsChanged(List<ClassTreatment> classes, Health health) {
-      this(classes, health, null);
-    }
   }
 
   /**
@@ -1227,10 +1079,6 @@ public sealed interface Fact {
           reasons == null || reasons.isEmpty()
               ? null
               : Collections.unmodifiableMap(new TreeMap<>(reasons));
-    }
-
-    public HealthMeasured(Health health) {
-      this(health, null);
     }
   }
 
@@ -1269,30 +1117,6 @@ public sealed interface Fact {
       classes = List.copyOf(classes);
       priorities = List.copyOf(priorities);
       requests = requests == null ? null : List.copyOf(requests);
-    }
-
-    /** Figures without the times at which requests were due. */
-    public GatewayFigures(
-        long periodMs,
-        List<ClassFigures> classes,
-        List<PriorityFigures> priorities,
-        BreakerView breaker,
-        int inFlight,
-        int inFlightLimit,
-        long retries,
-        int retryBudget) {
-      this(
-          periodMs,
-          classes,
-          priorities,
-          breaker,
-          inFlight,
-          inFlightLimit,
-          retries,
-          retryBudget,
-          null,
-          null,
-          null);
     }
 
     /** Whether the priority queue and the circuit breaker were in use. */
@@ -1378,15 +1202,7 @@ public sealed interface Fact {
       @Nullable Long lost,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long lastIndex,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean rolledBack)
-      implements Level {
-    public WritesCounted(long acknowledged, @Nullable Long lost, @Nullable Long lastIndex) {
-      this(acknowledged, lost, lastIndex, null);
-    }
-
-    public WritesCounted(long acknowledged, @Nullable Long lost) {
-      this(acknowledged, lost, null);
-    }
-  }
+      implements Level {}
 
   /**
    * Operations that ended without an answer in the last period. Each may or may not have taken

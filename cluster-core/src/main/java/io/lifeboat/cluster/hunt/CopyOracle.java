@@ -53,7 +53,7 @@ final class CopyOracle {
       case Fact.NodeQuarantined f when !copies.mayBeDamaged(f.node()) ->
           report(
               Symptom.Kind.FALSE_QUARANTINE,
-              String.format(Locale.ROOT, "At %d ms, %s: %s", atMs, f.node(), f.reason()));
+              String.format(Locale.ROOT, "At %d ms, %s: %s", atMs, f.node(), f.explanation()));
       case Fact.RepairChanged f
           when automatic && f.repair() == RepairKind.REBUILD && f.phase() == RepairPhase.STARTED ->
           rebuilding.add(f.node());

@@ -34,14 +34,8 @@ public record ActiveFault(
   public Fact.FaultChanged asFact(long nowMicros, @Nullable Phrase evidence) {
     Long remaining =
         expiresAtMicros == null ? null : Math.max(0, (expiresAtMicros - nowMicros) / 1_000);
-    String text = evidence == null ? null : evidence.toString();
+
     return new Fact.FaultChanged(
-        id,
-        kind,
-        targets,
-        phase,
-        remaining,
-        text,
-        Objects.requireNonNullElse(evidence, Phrase.EMPTY));
+        id, kind, targets, phase, remaining, Objects.requireNonNullElse(evidence, Phrase.EMPTY));
   }
 }

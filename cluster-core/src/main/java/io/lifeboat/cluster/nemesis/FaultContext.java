@@ -151,7 +151,7 @@ public final class FaultContext {
   public void killProcess() {
     faults.completeAll(node(), Explanation.NODE_WAS_KILLED.of(), id, FaultKind.FREEZE);
     parts.processes().terminate(handle(), NodeStatus.KILLED);
-    cluster.publish(new Fact.NodeKilled(node()), id);
+    cluster.publish(new Fact.NodeKilled(node(), null), id);
   }
 
   /** Acts once, when the next new member votes. A later call, or healing all, cancels it. */

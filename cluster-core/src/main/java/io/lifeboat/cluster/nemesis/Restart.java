@@ -14,7 +14,7 @@ public record Restart(FaultContext context, NodeProcess process) implements Inje
     NodeHandle handle = context.handle();
     if (process.equals(handle.process())) {
       context.parts.processes().terminate(handle, NodeStatus.KILLED);
-      context.cluster.publish(new Fact.NodeKilled(handle.node()), cause);
+      context.cluster.publish(new Fact.NodeKilled(handle.node(), null), cause);
     }
     return handle.status() == NodeStatus.KILLED
         ? context.parts.processes().start(handle, cause)

@@ -31,7 +31,7 @@ final class ClusterSampler {
   private long lastTrafficMicros;
   private boolean hadTraffic;
   private long reportedInFlight;
-  private Fact.WritesCounted lastCounted = new Fact.WritesCounted(0, 0L);
+  private Fact.WritesCounted lastCounted = new Fact.WritesCounted(0, 0L, null, null);
 
   ClusterSampler(
       ClusterContext context,

@@ -131,9 +131,7 @@ public final class JsonMappers {
 
     private static boolean isNullable(RecordComponent component) {
       JsonInclude included = component.getAccessor().getAnnotation(JsonInclude.class);
-      // Released recordings have no explanations; their records derive them from the sentence.
-      return component.getType() == Phrase.class
-          || (included != null && included.value() == JsonInclude.Include.NON_DEFAULT)
+      return (included != null && included.value() == JsonInclude.Include.NON_DEFAULT)
           || component.getAnnotatedType().isAnnotationPresent(Nullable.class);
     }
   }

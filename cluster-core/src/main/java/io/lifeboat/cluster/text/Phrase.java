@@ -1,12 +1,11 @@
 package io.lifeboat.cluster.text;
 
+import io.lifeboat.cluster.text.Template.Argument;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -16,9 +15,6 @@ import java.util.stream.Collectors;
  *     or phrases
  */
 public record Phrase(Template template, List<Object> arguments) {
-  /** Group 1 is the index of the argument, group 2 the sign of its type. */
-  public static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)([#*?]?)}");
-
   public static final Phrase EMPTY = verbatim("");
 
   /** The template of text that has no code, such as a message of the operating system. */
@@ -26,8 +22,13 @@ public record Phrase(Template template, List<Object> arguments) {
     VERBATIM;
 
     @Override
-    public String english() {
-      return "{0}";
+    public String bundle() {
+      throw new UnsupportedOperationException("verbatim text has no translation");
+    }
+
+    @Override
+    public List<Argument> arguments() {
+      return List.of(Argument.TEXT);
     }
   }
 
@@ -55,30 +56,42 @@ public record Phrase(Template template, List<Object> arguments) {
   }
 
   static Phrase of(Template template, Object... arguments) {
-    List<MatchResult> placeholders = PLACEHOLDER.matcher(template.english()).results().toList();
-    if (arguments.length != placeholders.size()) {
-      throw new IllegalArgumentException(template + " has " + placeholders.size() + " arguments");
+    List<Argument> types = template.arguments();
+    if (arguments.length != types.size()) {
+      throw new IllegalArgumentException(template + " has " + types.size() + " arguments");
     }
-    Object[] values = new Object[arguments.length];
-    for (MatchResult placeholder : placeholders) {
-      int index = Integer.parseInt(placeholder.group(1));
-      String type = placeholder.group(2);
-      values[index] =
-          switch (arguments[index]) {
-            case Number number when type.equals("#") -> number.longValue();
-            case Object other when type.equals("#") ->
-                throw new IllegalArgumentException(template + " needs a number, not " + other);
-            case Collection<?> items when type.equals("*") ->
-                items.stream().map(Phrase::toArgument).toList();
-            case Object single when type.equals("*") -> List.of(toArgument(single));
-            case Object other -> toArgument(other);
-          };
+    List<Object> values = new ArrayList<>();
+    for (Object value : arguments) {
+      values.add(
+          switch (types.get(values.size())) {
+            case TEXT -> toText(value);
+            case NUMBER, MILLIS -> toNumber(template, value);
+            case LIST ->
+                (value instanceof Collection<?> items ? items : List.of(value))
+                    .stream().map(Phrase::toText).toList();
+          });
     }
-    return new Phrase(template, List.of(values));
+    return new Phrase(template, values);
   }
 
-  private static Object toArgument(Object value) {
-    return value instanceof Phrase phrase && !phrase.isVerbatim() ? phrase : format(value);
+  private static Object toText(Object value) {
+    return switch (value) {
+      case Phrase phrase when !phrase.isVerbatim() -> phrase;
+      case Collection<?> items ->
+          items.stream().map(String::valueOf).collect(Collectors.joining(", "));
+      default -> value.toString();
+    };
+  }
+
+  private static Long toNumber(Template template, Object value) {
+    if (value instanceof Number number) {
+      return number.longValue();
+    }
+    throw new IllegalArgumentException(template + " needs a number, not " + value);
+  }
+
+  public boolean isEmpty() {
+    return equals(EMPTY);
   }
 
   public boolean isVerbatim() {
@@ -91,15 +104,6 @@ public record Phrase(Template template, List<Object> arguments) {
 
   @Override
   public String toString() {
-    return PLACEHOLDER
-        .matcher(template.english())
-        .replaceAll(each ->
-            Matcher.quoteReplacement(format(arguments.get(Integer.parseInt(each.group(1))))));
-  }
-
-  private static String format(Object argument) {
-    return argument instanceof Collection<?> items
-        ? items.stream().map(String::valueOf).collect(Collectors.joining(", "))
-        : String.valueOf(argument);
+    return isVerbatim() ? arguments.getFirst().toString() : EnglishPhrases.of(this);
   }
 }

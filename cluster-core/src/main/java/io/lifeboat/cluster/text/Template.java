@@ -1,18 +1,25 @@
 package io.lifeboat.cluster.text;
 
-/**
- * The code of a message, with its English text. The console translates the code; the English text
- * is for logs and for files that are read without the console.
- */
+import java.util.List;
+
+/** The code of a message. Its texts are in a bundle, under its name in kebab case. */
 public interface Template {
+  /** What an argument becomes in a phrase. */
+  enum Argument {
+    /** A string or another phrase. A number is shown as it was written. */
+    TEXT,
+    NUMBER,
+    /** A number of milliseconds. */
+    MILLIS,
+    LIST
+  }
+
   /** The code, such as {@code NOT_RUNNING}. */
   String name();
 
-  /**
-   * The English text. Its placeholders: <code>{0}</code> is text, <code>{0#}</code> a number,
-   * <code>{0*}</code> a list, <code>{0?}</code> another phrase or text.
-   */
-  String english();
+  String bundle();
+
+  List<Argument> arguments();
 
   /** This message with these arguments. */
   default Phrase of(Object... arguments) {

@@ -78,7 +78,8 @@ class ServiceAccountTest {
 
     ServiceAccount account =
         ServiceAccount.EMPTY.next(
-            new Fact.GatewayFigures(250, classes, List.of(), AccountSamples.BREAKER, 0, 0, 0, 0),
+            new Fact.GatewayFigures(
+                250, classes, List.of(), AccountSamples.BREAKER, 0, 0, 0, 0, null, null, null),
             1_000_000);
 
     assertThat(account.between(750_000, 1_000_000).counts())
@@ -98,7 +99,10 @@ class ServiceAccountTest {
             0,
             0,
             0,
-            0);
+            0,
+            null,
+            null,
+            null);
 
     ServiceAccount early =
         ServiceAccount.EMPTY

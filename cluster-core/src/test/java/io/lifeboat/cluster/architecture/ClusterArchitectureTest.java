@@ -8,9 +8,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import io.lifeboat.cluster.architecture.canary.checker.Ping;
+import io.lifeboat.cluster.architecture.canary.detection.AsksForTheAge;
 import io.lifeboat.cluster.architecture.canary.detection.ImportsAnExternalEngine;
 import io.lifeboat.cluster.architecture.canary.detection.OpensAWindow;
-import io.lifeboat.cluster.architecture.canary.detection.PassesASentence;
 import io.lifeboat.cluster.architecture.canary.detection.ReachesIntoTheEngine;
 import io.lifeboat.cluster.architecture.canary.engine.paxos.ImportsAnotherEngine;
 import io.lifeboat.cluster.architecture.canary.fact.FactThatKnowsARoom;
@@ -65,9 +65,9 @@ final class ClusterArchitectureTest {
                 ClusterRules::valuesKnowNoRoom,
                 Set.of(FactThatKnowsARoom.class)),
             new Guarded(
-                "sentences are not parsed",
-                ClusterRules::sentencesAreNotParsed,
-                Set.of(PassesASentence.class)),
+                "old recordings are upgraded in one place",
+                ClusterRules::oldRecordingsAreUpgradedInOnePlace,
+                Set.of(AsksForTheAge.class)),
             new Guarded(
                 "no cycles of packages", ClusterRules::noCycles, Set.of(Ping.class, Pong.class)))
         .flatMap(guarded ->

@@ -1,20 +1,15 @@
 package io.lifeboat.cluster.architecture;
 
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import com.tngtech.archunit.core.domain.JavaConstructorCall;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
-import io.lifeboat.cluster.command.LegacySentences;
-import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.text.Phrase;
-import java.util.Arrays;
+import io.lifeboat.cluster.history.HistoryHeader;
+import io.lifeboat.cluster.history.migration.Version1;
 
 /**
  * The rules of the cluster's rooms, below any root, so that the canaries can live below another.
@@ -79,28 +74,19 @@ final class ClusterRules {
         .allowEmptyShould(true);
   }
 
-  static ArchRule sentencesAreNotParsed(String root) {
+  static ArchRule oldRecordingsAreUpgradedInOnePlace(String root) {
     return noClasses()
         .that()
         .resideInAPackage(root + "..")
         .and()
-        .resideOutsideOfPackages(portAndValues(root))
+        .resideOutsideOfPackage(root + ".history..")
         .should()
         .dependOnClassesThat()
-        .belongToAnyOf(LegacySentences.class)
+        .belongToAnyOf(Version1.class)
         .orShould()
-        .callConstructorWhere(describe("it derives a phrase from text", ClusterRules::omitsPhrase))
-        .because("an explanation travels as a code with arguments")
+        .callMethod(HistoryHeader.class, "lifeboatHistory")
+        .because("no other code asks how old a recording is")
         .allowEmptyShould(true);
-  }
-
-  private static boolean omitsPhrase(JavaConstructorCall call) {
-    Class<?> type = call.getTargetOwner().reflect();
-    return (Outcome.class.isAssignableFrom(type) || Fact.class.isAssignableFrom(type))
-        && Arrays.stream(type.getRecordComponents())
-            .anyMatch(each -> each.getType() == Phrase.class)
-        && call.getTarget().getRawParameterTypes().stream()
-            .noneMatch(each -> each.isEquivalentTo(Phrase.class));
   }
 
   /** One slice a package, not one a room: a slice too high cannot fail. */

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +29,7 @@ class ChangedMemoryTest {
 
   private void fault(FaultKind kind, FaultPhase... phases) {
     for (FaultPhase phase : phases) {
-      add(new Fact.FaultChanged("f1", kind, List.of(N3), phase, null, null));
+      add(new Fact.FaultChanged("f1", kind, List.of(N3), phase, null, Phrase.EMPTY));
     }
   }
 
@@ -37,7 +38,7 @@ class ChangedMemoryTest {
   }
 
   private static Fact repair(NodeId node, RepairPhase phase) {
-    return new Fact.RepairChanged(node, RepairKind.REBUILD, phase, "", null);
+    return new Fact.RepairChanged(node, RepairKind.REBUILD, phase, Phrase.EMPTY, null);
   }
 
   private boolean isViolatedIfWrong(NodeId node) {

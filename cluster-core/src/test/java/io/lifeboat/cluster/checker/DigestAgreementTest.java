@@ -104,7 +104,7 @@ class DigestAgreementTest {
   @Test
   void excludesAndReportsStoppedReplicas() {
     thirdLags();
-    told(new Fact.NodeKilled(N3));
+    told(new Fact.NodeKilled(N3, null));
 
     assertThat(checker.result().verdict()).isEqualTo(Verdict.HOLDS);
     assertThat(checker.result().evidence()).endsWith("at index 7; n3 is not running.");

@@ -26,7 +26,7 @@ final class Facts {
   }
 
   static Fact starting(NodeId... nodes) {
-    return new Fact.ClusterStarting(List.of(nodes), 500, 100, false, 1);
+    return new Fact.ClusterStarting(List.of(nodes), 500, 100, false, 1, null, null);
   }
 
   static Fact started(NodeId node) {

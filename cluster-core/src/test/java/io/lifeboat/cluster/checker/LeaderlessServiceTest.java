@@ -26,7 +26,8 @@ class LeaderlessServiceTest {
   private static Fact health(boolean leaderKnown) {
     return new Fact.HealthMeasured(
         new Health(
-            leaderKnown, leaderKnown, 0, 0, 0, 0, true, 0, 0, 0, 0, 1, ServiceLevel.NORMAL, 0));
+            leaderKnown, leaderKnown, 0, 0, 0, 0, true, 0, 0, 0, 0, 1, ServiceLevel.NORMAL, 0),
+        null);
   }
 
   private static ClassFigures figures(
@@ -44,7 +45,10 @@ class LeaderlessServiceTest {
         0,
         32,
         0,
-        10);
+        10,
+        null,
+        null,
+        null);
   }
 
   @Test

@@ -84,7 +84,7 @@ final class RaftModel {
     for (int i = 1; i <= size; i++) {
       nodes.put(NodeId.of(i), new Node(NodeId.of(i)));
     }
-    tell(new Fact.ClusterStarting(List.copyOf(nodes.keySet()), 500, 100, false, seed));
+    tell(new Fact.ClusterStarting(List.copyOf(nodes.keySet()), 500, 100, false, seed, null, null));
   }
 
   List<FactRecord> told() {
@@ -204,7 +204,9 @@ final class RaftModel {
       node.up = false;
       node.leads = false;
       node.untold.add(
-          random.nextBoolean() ? new Fact.NodeKilled(node.id) : new Fact.NodeStopped(node.id));
+          random.nextBoolean()
+              ? new Fact.NodeKilled(node.id, null)
+              : new Fact.NodeStopped(node.id));
     }
   }
 

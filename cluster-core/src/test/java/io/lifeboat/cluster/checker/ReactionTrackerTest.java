@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ class ReactionTrackerTest {
   }
 
   private static Fact fault(FaultPhase phase) {
-    return new Fact.FaultChanged("f1", FaultKind.KILL, List.of(N1), phase, null, null);
+    return new Fact.FaultChanged("f1", FaultKind.KILL, List.of(N1), phase, null, Phrase.EMPTY);
   }
 
   private static Fact asks(MessageKind kind) {
@@ -75,7 +76,7 @@ class ReactionTrackerTest {
         List.of(
             asks(MessageKind.VOTE),
             new Fact.SteppedDown(N1, 1),
-            new Fact.NodeQuarantined(N1, "damaged"),
+            new Fact.NodeQuarantined(N1, Phrase.verbatim("damaged")),
             level(ServiceLevel.READ_ONLY),
             breaker(BreakerState.OPEN))) {
       ReactionTracker fresh = new ReactionTracker();

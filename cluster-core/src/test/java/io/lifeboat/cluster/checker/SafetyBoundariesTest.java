@@ -120,7 +120,7 @@ class SafetyBoundariesTest {
 
   static Stream<Fact> newHistories() {
     return Stream.of(
-        new Fact.QuorumRecovered(N2, 4, List.of(N1), 0, "kept"),
+        new Fact.QuorumRecovered(N2, 4, List.of(N1), 0, "kept", null),
         new Fact.HistoryRestarted(N2, HistoryOrigin.SNAPSHOT));
   }
 

@@ -32,7 +32,7 @@ class AccessRoleTest {
                         renew-certificates switch force-switch choose-level activate-policy
                         set-tolerance note act-on-alarm take-hint diagnose end-drill unfreeze attend'
           INSTRUCTOR | 'rejoin revert heal-all rearm begin-drill begin-malfunction give-cue
-                        housekeeping hold'
+                        housekeeping hold final-score'
           """)
   void everyCommandRequiresItsListedRole(AccessRole role, String commands) {
     assertThat(

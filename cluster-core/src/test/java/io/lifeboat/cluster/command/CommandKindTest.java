@@ -72,9 +72,9 @@ class CommandKindTest {
   @Test
   void namesTheParameterThatIsOutOfRange() {
     assertThat(error(new NemesisCommand.FlapLeader(199, 0)))
-        .contains("periodMs is below its minimum of 200");
+        .contains("periodMs must be at least 200");
     assertThat(error(new NemesisCommand.SlowClient(0, 60_001, 0)))
-        .contains("jitterMs is not in the range from 0 to 60000");
+        .contains("jitterMs must be from 0 to 60000");
     assertThat(error(new NemesisCommand.Overload(Double.NaN, 0)))
         .contains("factor is not in the range from 0.5 to 4");
     assertThat(error(new SwitchCommand.ChooseLevel(null, "Ada", "", 0L, false))).isPresent();

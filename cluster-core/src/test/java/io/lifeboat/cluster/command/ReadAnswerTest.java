@@ -18,27 +18,31 @@ class ReadAnswerTest {
         "x (index 5)",
         "x (index 5), as n2 has it; may be behind"
       })
-  void roundTripsThroughText(String value) {
+  void roundTripsThroughOutcome(String value) {
     ReadAnswer linearizable = new ReadAnswer(value, 7, null);
     ReadAnswer stale = new ReadAnswer(value, 7, NodeId.of(2));
-    assertThat(ReadAnswer.of(new Outcome.Ok(linearizable.toPhrase().toString())))
-        .isEqualTo(linearizable);
-    assertThat(ReadAnswer.of(new Outcome.Ok(stale.toPhrase().toString()))).isEqualTo(stale);
+    assertThat(ReadAnswer.of(new Outcome.Ok(linearizable.toPhrase()))).isEqualTo(linearizable);
+    assertThat(ReadAnswer.of(new Outcome.Ok(stale.toPhrase()))).isEqualTo(stale);
   }
 
   @Test
   void absentKeyHasNoValue() {
     ReadAnswer none = new ReadAnswer(null, 0, null);
-    assertThat(none.toPhrase().toString()).isEqualTo("no value");
-    assertThat(ReadAnswer.of(new Outcome.Ok("no value"))).isEqualTo(none);
-    assertThat(ReadAnswer.of(new Outcome.Ok("no value, as n3 has it; may be behind")))
+    assertThat(none.toPhrase()).hasToString("no value");
+    assertThat(ReadAnswer.of(new Outcome.Ok(Explanation.READ_NOTHING.of()))).isEqualTo(none);
+    assertThat(
+            ReadAnswer.of(
+                new Outcome.Ok(Explanation.MAY_BE_BEHIND.of(Explanation.READ_NOTHING.of(), "n3"))))
         .isEqualTo(new ReadAnswer(null, 0, NodeId.of(3)));
   }
 
   @Test
   void returnsNullForOutcomeWithoutAnswer() {
-    assertThat(ReadAnswer.of(new Outcome.Fail(FailReason.NO_LEADER, "v (index 7)"))).isNull();
-    assertThat(ReadAnswer.of(new Outcome.Info("v (index 7)"))).isNull();
+    assertThat(
+            ReadAnswer.of(
+                new Outcome.Fail(FailReason.NO_LEADER, Explanation.READ_VALUE.of("v", 7))))
+        .isNull();
+    assertThat(ReadAnswer.of(new Outcome.Info(Explanation.READ_VALUE.of("v", 7)))).isNull();
     assertThat(ReadAnswer.of(Outcome.Ok.PLAIN)).isNull();
   }
 }

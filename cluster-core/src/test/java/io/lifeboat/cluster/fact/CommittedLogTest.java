@@ -57,6 +57,7 @@ class CommittedLogTest {
   }
 
   private static Fact restored(String name, long index) {
-    return new Fact.BackupRestored(new BackupInfo(name, 1, 1, 1, "2026-01-01T00:00:00Z"), index);
+    return new Fact.BackupRestored(
+        new BackupInfo(name, 1, 1, 1, "2026-01-01T00:00:00Z"), index, null);
   }
 }

@@ -20,6 +20,7 @@ import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -736,7 +737,7 @@ class FailoverTrackerTest {
   }
 
   private static Fact requested(String id, Command command) {
-    return new Fact.CommandRequested(new CommandId(id), command);
+    return new Fact.CommandRequested(new CommandId(id), command, null, null);
   }
 
   private static Fact disturbed(String from, String to, List<MessageKind> kinds) {
@@ -777,7 +778,7 @@ class FailoverTrackerTest {
         yield new Fact.NodeLevels(new NodeId(w[2]), 1, null, index, index, index);
       }
       case "cluster" -> cluster(Integer.parseInt(w[2]));
-      case "killed" -> new Fact.NodeKilled(new NodeId(w[2]));
+      case "killed" -> new Fact.NodeKilled(new NodeId(w[2]), null);
       case "stopped" -> new Fact.NodeStopped(new NodeId(w[2]));
       case "started" -> new Fact.NodeStarted(new NodeId(w[2]), 0, 0);
       case "frozen" -> new Fact.NodeFrozen(new NodeId(w[2]));
@@ -800,20 +801,23 @@ class FailoverTrackerTest {
               List.of(),
               FaultPhase.valueOf(w[4].toUpperCase(Locale.ROOT)),
               null,
-              null);
-      case "stop" -> new Fact.CommandRequested(new CommandId(w[2]), new StopNode(new NodeId(w[3])));
+              Phrase.EMPTY);
+      case "stop" ->
+          new Fact.CommandRequested(
+              new CommandId(w[2]), new StopNode(new NodeId(w[3])), null, null);
       case "transfer" ->
-          new Fact.CommandRequested(new CommandId(w[2]), new TransferLeadership(new NodeId(w[3])));
+          new Fact.CommandRequested(
+              new CommandId(w[2]), new TransferLeadership(new NodeId(w[3])), null, null);
       case "ok" -> new Fact.CommandCompleted(new CommandId(w[2]), Outcome.Ok.PLAIN);
       case "fail" ->
           new Fact.CommandCompleted(
-              new CommandId(w[2]), new Outcome.Fail(FailReason.ENGINE, "refused"));
+              new CommandId(w[2]), new Outcome.Fail(FailReason.ENGINE, Phrase.verbatim("refused")));
       default -> throw new IllegalArgumentException(String.join(" ", w));
     };
   }
 
   private static Fact cluster(int size) {
     List<NodeId> nodes = IntStream.rangeClosed(1, size).mapToObj(NodeId::of).toList();
-    return new Fact.ClusterStarting(nodes, 500, 100, false, 1);
+    return new Fact.ClusterStarting(nodes, 500, 100, false, 1, null, null);
   }
 }

@@ -20,6 +20,7 @@ import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SegmentSummary;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -64,7 +65,7 @@ final class DamageSamples {
                     4_200,
                     List.of(new SegmentSummary(SEGMENT, 1, 500, 499, 79_064, 1))),
                 new Fact.DamageFound(N2, ScanOccasion.BEFORE_START, List.of(finding, lost), 2),
-                new Fact.NodeQuarantined(N2, "record 412 is damaged"),
+                new Fact.NodeQuarantined(N2, Phrase.verbatim("record 412 is damaged")),
                 new Fact.JournalRecords(
                     N2,
                     List.of(
@@ -82,12 +83,15 @@ final class DamageSamples {
                 new Fact.Suspicions(List.of(new LinkSuspicion(N1, N2, 80, 0.5)))));
     facts.addAll(
         List.of(
-            new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "left", 720_000L),
-            new Fact.RepairChanged(N2, RepairKind.RECORDS, RepairPhase.FAILED, "no peer", null),
+            new Fact.RepairChanged(
+                N2, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.verbatim("left"), 720_000L),
+            new Fact.RepairChanged(
+                N2, RepairKind.RECORDS, RepairPhase.FAILED, Phrase.verbatim("no peer"), null),
             new Fact.BackupWritten(backup, 31_000),
             new Fact.BackupChecked("backup-1", null),
-            new Fact.BackupRestored(backup, 3)));
-    commands().forEach(c -> facts.add(new Fact.CommandRequested(new CommandId("c3"), c)));
+            new Fact.BackupRestored(backup, 3, null)));
+    commands()
+        .forEach(c -> facts.add(new Fact.CommandRequested(new CommandId("c3"), c, null, null)));
     return facts;
   }
 

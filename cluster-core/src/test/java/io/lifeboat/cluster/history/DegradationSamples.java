@@ -110,7 +110,10 @@ final class DegradationSamples {
                 12,
                 32,
                 5,
-                9)));
+                9,
+                null,
+                null,
+                null)));
     CommandId id = new CommandId("c9");
     List.of(
             new SwitchCommand.ForceSwitch(
@@ -121,7 +124,7 @@ final class DegradationSamples {
             new SwitchCommand.ChooseLevel(null, "ada", "", null, true),
             new SwitchCommand.ActivatePolicy(policy, "ada"),
             new SwitchCommand.SetTolerance(ToleranceLevel.HIGH))
-        .forEach(command -> facts.add(new Fact.CommandRequested(id, command)));
+        .forEach(command -> facts.add(new Fact.CommandRequested(id, command, null, null)));
     return facts;
   }
 }

@@ -359,7 +359,7 @@ class HistoryFileTest {
 
   private static FactRecord killed(int sequence) {
     return new FactRecord(
-        sequence, sequence, FactRecord.CONDUCTOR, null, new Fact.NodeKilled(NodeId.of(1)));
+        sequence, sequence, FactRecord.CONDUCTOR, null, new Fact.NodeKilled(NodeId.of(1), null));
   }
 
   private static FactRecord level(int sequence) {

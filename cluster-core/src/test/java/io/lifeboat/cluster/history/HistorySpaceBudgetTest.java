@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class HistorySpaceBudgetTest {
   private static final Fact OPERATIONS = new Fact.OperationHistory(1, List.of(), 1, 0);
   private static final Fact LEVEL = new Fact.ReplicaDigest(NodeId.of(1), 1, "0011223344556677");
-  private static final Fact EVENT = new Fact.NodeKilled(NodeId.of(1));
+  private static final Fact EVENT = new Fact.NodeKilled(NodeId.of(1), null);
 
   private long free = Long.MAX_VALUE;
   private final HistorySpaceBudget space =

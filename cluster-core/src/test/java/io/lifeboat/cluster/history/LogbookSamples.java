@@ -23,7 +23,8 @@ final class LogbookSamples {
             new LogbookCommand.ActOnAlarm("no-leader/cluster", AlarmAct.ACKNOWLEDGE, 0),
             new LogbookCommand.ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0),
             new LogbookCommand.ActOnAlarm("replica-lagging/n3", AlarmAct.SHELVE, 15),
-            new LogbookCommand.BeginDrill("the-leader-dies", 7, "{\"drill\":\"the-leader-dies\"}"),
+            new LogbookCommand.BeginDrill(
+                "the-leader-dies", 7, "{\"drill\":\"the-leader-dies\"}", null),
             new LogbookCommand.BeginMalfunction("leader-killed", List.of(NodeId.of(1))),
             new LogbookCommand.GiveCue("acknowledge"),
             new LogbookCommand.TakeHint("diagnose", 1),
@@ -31,9 +32,10 @@ final class LogbookSamples {
             new LogbookCommand.Housekeeping(true),
             new LogbookCommand.Hold(true),
             new LogbookCommand.Attend("Ada", true),
-            new LogbookCommand.EndDrill(DrillEnd.DONE))
-        .forEach(command -> facts.add(new Fact.CommandRequested(id, command)));
-    facts.add(new Fact.CommandRequested(id, new KillNode(NodeId.of(1), 0), Actor.INSTRUCTOR));
+            new LogbookCommand.EndDrill(DrillEnd.DONE),
+            new LogbookCommand.FinalScore(67, 70, true))
+        .forEach(command -> facts.add(new Fact.CommandRequested(id, command, null, null)));
+    facts.add(new Fact.CommandRequested(id, new KillNode(NodeId.of(1), 0), Actor.INSTRUCTOR, null));
     return facts;
   }
 }

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.text.SamplePhrases;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,8 +22,7 @@ class PhraseJsonTest {
   @ParameterizedTest
   @EnumSource
   void everyExplanationRoundTrips(Explanation code) {
-    Outcome outcome =
-        new Outcome.Info(Explanation.PARTLY_DONE.of(code.of(code.sampleArguments()), "x"));
+    Outcome outcome = new Outcome.Info(Explanation.PARTLY_DONE.of(SamplePhrases.of(code), "x"));
 
     assertThat(roundTrip(outcome)).isEqualTo(outcome);
   }
@@ -41,14 +41,6 @@ class PhraseJsonTest {
 
     assertThat(outcome.explanation().isVerbatim()).isTrue();
     assertThat(ReadAnswer.of(outcome)).isNull();
-  }
-
-  @Test
-  void releasedOutcomeGetsExplanationFromSentence() {
-    String released = "{\"outcome\":\"info\",\"detail\":\"n1 is not running\"}";
-
-    assertThat(FactJson.read(released, Outcome.class).explanation())
-        .isEqualTo(Explanation.NOT_RUNNING.of("n1"));
   }
 
   @ParameterizedTest

@@ -46,6 +46,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.TroubleSign;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,10 +87,11 @@ public final class SampleFacts {
     List<Fact> facts = new ArrayList<>();
     facts.addAll(
         List.of(
-            new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 42),
+            new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 42, null, null),
             new Fact.NodeStarting(N1),
             new Fact.NodeStarted(N1, 0, 0),
-            new Fact.NodeStartRefused(N2, "the log begins at 329 and no snapshot covers the gap"),
+            new Fact.NodeStartRefused(
+                N2, Phrase.verbatim("the log begins at 329 and no snapshot covers the gap")),
             new Fact.RoleChanged(N1, Role.CANDIDATE, 1),
             new Fact.TermAdvanced(N1, 1),
             new Fact.MessageSent(N1, N2, MessageKind.VOTE, 1),
@@ -113,7 +115,7 @@ public final class SampleFacts {
                         null))),
             new Fact.ClientOperations(1_000, 20, 25, 1, 2, 3, 4, 900, 4_000, 9_000),
             new Fact.WorkloadChanged(WorkloadSettings.DEFAULT),
-            new Fact.NodeKilled(N1),
+            new Fact.NodeKilled(N1, null),
             new Fact.NodeStopped(N2),
             new Fact.NodeFrozen(N3),
             new Fact.NodeUnfrozen(N3),
@@ -124,9 +126,14 @@ public final class SampleFacts {
     facts.addAll(
         List.of(
             new Fact.FaultChanged(
-                "f1", FaultKind.KILL, List.of(N1), FaultPhase.RUNNING, 4_000L, null),
+                "f1", FaultKind.KILL, List.of(N1), FaultPhase.RUNNING, 4_000L, Phrase.EMPTY),
             new Fact.FaultChanged(
-                "f1", FaultKind.KILL, List.of(N1), FaultPhase.VERIFIED, null, "no answer"),
+                "f1",
+                FaultKind.KILL,
+                List.of(N1),
+                FaultPhase.VERIFIED,
+                null,
+                Phrase.verbatim("no answer")),
             new Fact.FaultsBlocked("end of the exercise"),
             new Fact.FaultsRearmed(),
             new Fact.SwitchChanged(SwitchName.SCRUBBING, true),
@@ -145,7 +152,7 @@ public final class SampleFacts {
     facts.add(new Fact.OperationsJudged(false, 7, 2, 4, null, conflict, 3_000));
     facts.add(new Fact.OperationsJudged(null, 7, 2, 0, JudgementLimit.TIME, null, 3_000));
     facts.add(new Fact.MachinePaused(1_200));
-    facts.add(new Fact.NodeDied(N2, "No space left on device"));
+    facts.add(new Fact.NodeDied(N2, Phrase.verbatim("No space left on device")));
     facts.add(new Fact.Slots(new SlotRow(N2, 7, "DDNa.a")));
     facts.add(
         new Fact.SlotsTakenOver(
@@ -161,25 +168,31 @@ public final class SampleFacts {
             Map.of(N2, 7_200L)));
     facts.add(new Fact.ConnectionRefused(N2, N1, RefusalReason.EXPIRED));
     facts.add(
-        new Fact.CommandRequested(new CommandId("c90"), new OperatorCommand.RenewCertificates()));
+        new Fact.CommandRequested(
+            new CommandId("c90"), new OperatorCommand.RenewCertificates(), null, null));
     facts.add(
         new Fact.CommandRequested(
-            new CommandId("c91"), new NemesisCommand.SkewClock(N1, 7_200, 0)));
+            new CommandId("c91"), new NemesisCommand.SkewClock(N1, 7_200, 0), null, null));
     facts.add(new Fact.RecordWithheld(N1, 50));
     facts.add(new Fact.NodeAnswering(N3, false));
     facts.add(new Fact.DiskLatency(N1, true, 1_002));
     facts.add(
-        new Fact.CommandRequested(new CommandId("c92"), new NemesisCommand.SlowDisk(N2, 1_000, 0)));
+        new Fact.CommandRequested(
+            new CommandId("c92"), new NemesisCommand.SlowDisk(N2, 1_000, 0), null, null));
     facts.add(
-        new Fact.CommandRequested(new CommandId("c93"), new NemesisCommand.WipeDisk(N2, false)));
+        new Fact.CommandRequested(
+            new CommandId("c93"), new NemesisCommand.WipeDisk(N2, false), null, null));
     facts.add(
-        new Fact.CommandRequested(new CommandId("c92"), new OperatorCommand.RecoverQuorum(N2)));
-    facts.add(new Fact.CommandRequested(new CommandId("c93"), new NemesisCommand.KillNewMember(0)));
-    facts.add(new Fact.QuorumRecovered(N2, 40, List.of(N1, N3), 7, "before-recovery-1"));
+        new Fact.CommandRequested(
+            new CommandId("c92"), new OperatorCommand.RecoverQuorum(N2), null, null));
+    facts.add(
+        new Fact.CommandRequested(
+            new CommandId("c93"), new NemesisCommand.KillNewMember(0), null, null));
+    facts.add(new Fact.QuorumRecovered(N2, 40, List.of(N1, N3), 7, "before-recovery-1", null));
     List<String> flags = List.of("--data-dir=n2-restored");
     facts.add(
         new Fact.CommandRequested(
-            new CommandId("c94"), new OperatorCommand.StartWithFlags(N2, flags)));
+            new CommandId("c94"), new OperatorCommand.StartWithFlags(N2, flags), null, null));
     facts.add(
         new Fact.MembersSetUp(
             "3.4.23",
@@ -227,11 +240,14 @@ public final class SampleFacts {
             new NemesisCommand.StarveHost(N2, 300, 0),
             new NemesisCommand.TearStore(N2, false),
             new NemesisCommand.GrowStore(1, 8_000, 0))
-        .forEach(fault -> facts.add(new Fact.CommandRequested(new CommandId("c94"), fault)));
+        .forEach(
+            fault -> facts.add(new Fact.CommandRequested(new CommandId("c94"), fault, null, null)));
     facts.add(new Fact.VersionsObserved(Map.of(N1, "3.4.23"), null));
     facts.add(new Fact.VersionsObserved(Map.of(N1, "3.5.30", N2, "3.4.23"), "3.4.0"));
     facts.add(new Fact.MaintenanceObserved(N2, Maintenance.SNAPSHOT));
-    facts.add(new Fact.CommandRequested(new CommandId("c95"), new NemesisCommand.DeleteWal(N2)));
+    facts.add(
+        new Fact.CommandRequested(
+            new CommandId("c95"), new NemesisCommand.DeleteWal(N2), null, null));
     facts.add(new Fact.ElectionTimer(N2, 741, 480));
     List.of(
             new NemesisCommand.LoseHost(N2, 900),
@@ -243,7 +259,8 @@ public final class SampleFacts {
             new NemesisCommand.RefuseConnections(N2, 0),
             new NemesisCommand.SmallQuota(N2, 0),
             new NemesisCommand.CorruptStore(N2, 0))
-        .forEach(fault -> facts.add(new Fact.CommandRequested(new CommandId("c96"), fault)));
+        .forEach(
+            fault -> facts.add(new Fact.CommandRequested(new CommandId("c96"), fault, null, null)));
     facts.add(new Fact.RevisionSetBack(203, 3));
     facts.add(new Fact.SnapshotsChecked(false));
     facts.add(new Fact.MachineBusy(400, 1_000));
@@ -282,7 +299,7 @@ public final class SampleFacts {
                     new Member(N3, MemberType.PASSIVE))),
             new Fact.NodeRemoved(N3),
             new Fact.OperationsNotKnown(2, 1_000, 2_000),
-            new Fact.WritesCounted(2_000, 0L),
+            new Fact.WritesCounted(2_000, 0L, null, null),
             new Fact.ClientTally(4_000, 10, 2, 3)));
     CommandId id = new CommandId("c2");
     Set<Link> links = Set.of(new Link(N2, N1), new Link(N1, N2));
@@ -307,7 +324,7 @@ public final class SampleFacts {
             new NemesisCommand.Overload(2, 5_000),
             new NemesisCommand.SlowClient(200, 50, 5_000),
             new NemesisCommand.HotKey(90, 5_000))
-        .forEach(command -> facts.add(new Fact.CommandRequested(id, command)));
+        .forEach(command -> facts.add(new Fact.CommandRequested(id, command, null, null)));
   }
 
   private static void addCommands(List<Fact> facts) {
@@ -331,15 +348,15 @@ public final class SampleFacts {
             new NemesisCommand.HealAll("enough"),
             new NemesisCommand.RearmFaults(),
             new SwitchCommand.SetSwitch(SwitchName.SCRUBBING, true))
-        .forEach(command -> facts.add(new Fact.CommandRequested(id, command)));
+        .forEach(command -> facts.add(new Fact.CommandRequested(id, command, null, null)));
   }
 
   private static void addOutcomes(List<Fact> facts) {
     CommandId id = new CommandId("c1");
     List.of(
             Outcome.Ok.PLAIN,
-            new Outcome.Fail(FailReason.WRONG_STATE, "n1 is stopped"),
-            new Outcome.Info("no answer yet"))
+            new Outcome.Fail(FailReason.WRONG_STATE, Phrase.verbatim("n1 is stopped")),
+            new Outcome.Info(Phrase.verbatim("no answer yet")))
         .forEach(outcome -> facts.add(new Fact.CommandCompleted(id, outcome)));
   }
 }

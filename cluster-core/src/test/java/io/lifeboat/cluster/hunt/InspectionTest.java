@@ -40,7 +40,8 @@ class InspectionTest {
   private static final NodeId N1 = NodeId.of(1);
   private static final NodeId N2 = NodeId.of(2);
   private static final NodeId N3 = NodeId.of(3);
-  private static final Outcome REFUSED = new Outcome.Fail(FailReason.ENGINE, "planted");
+  private static final Outcome REFUSED =
+      new Outcome.Fail(FailReason.ENGINE, Phrase.verbatim("planted"));
 
   enum Flaw {
     NONE,
@@ -65,7 +66,7 @@ class InspectionTest {
 
   @BeforeEach
   void startCluster() {
-    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1));
+    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1, null, null));
     Stream.of(N1, N2, N3).forEach(node -> add(new Fact.NodeStarting(node)));
     add(new Fact.LeaderElected(N1, 1));
   }
@@ -127,7 +128,7 @@ class InspectionTest {
     alarms.add("link-degraded");
     add(
         new Fact.FaultChanged(
-            "f1", FaultKind.ISOLATE, List.of(N3), FaultPhase.VERIFIED, null, null));
+            "f1", FaultKind.ISOLATE, List.of(N3), FaultPhase.VERIFIED, null, Phrase.EMPTY));
     assertUndecided("Still in force: isolate");
   }
 
@@ -187,7 +188,7 @@ class InspectionTest {
   @Test
   void failedRepairEndsWhenItsNodeIsBack() {
     add(new Fact.NodeStopped(N2));
-    add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.FAILED, "", null));
+    add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.FAILED, Phrase.EMPTY, null));
     assertCauseEnds("repair-failed", new Fact.NodeStarting(N2));
   }
 
@@ -196,7 +197,7 @@ class InspectionTest {
     add(new Fact.DamageFound(N2, ScanOccasion.ON_DEMAND, List.of(), 1));
     assertCauseEnds(
         "corruption-found",
-        new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null));
+        new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.EMPTY, null));
   }
 
   @Test
@@ -264,7 +265,7 @@ class InspectionTest {
             REFUSED;
         case OperatorCommand.BackUp _ when flaw == Flaw.BACKUP_REFUSED -> REFUSED;
         case OperatorCommand.BackUp _ when flaw == Flaw.BACKUP_UNANSWERED ->
-            new Outcome.Info("planted");
+            new Outcome.Info(Phrase.verbatim("planted"));
         case OperatorCommand.VerifyBackup _ when flaw == Flaw.BACKUP_DAMAGED -> REFUSED;
         case OperatorCommand.RestoreBackup _ when flaw == Flaw.RESTORE_REFUSED -> REFUSED;
         case OperatorCommand.ClientRead read ->

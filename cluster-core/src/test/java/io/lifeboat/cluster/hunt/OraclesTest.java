@@ -60,7 +60,7 @@ class OraclesTest {
   private static final CommandId COMMAND = new CommandId("c1");
   private static final BreakerView CLOSED =
       new BreakerView(BreakerState.CLOSED, 0, null, null, 10_000, 20, null);
-  private static final Outcome REFUSED = new Outcome.Fail(FailReason.UNSAFE, "no");
+  private static final Outcome REFUSED = new Outcome.Fail(FailReason.UNSAFE, Phrase.verbatim("no"));
 
   private final List<FactRecord> facts = new ArrayList<>();
   private final List<AnswerOracle.Answer> answers = new ArrayList<>();
@@ -69,7 +69,7 @@ class OraclesTest {
 
   @BeforeEach
   void startCluster() {
-    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1));
+    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1, null, null));
     Stream.of(N1, N2, N3).forEach(node -> add(new Fact.NodeStarting(node)));
     add(new Fact.LeaderElected(N1, 1));
     add(new Fact.NodeLevels(N1, 1, N1, 10, 10, 10));
@@ -105,7 +105,8 @@ class OraclesTest {
     long at = outvoteN2();
     addAt(
         at + 1,
-        new Fact.CommandRequested(COMMAND, new OperatorCommand.LocalRead(N2, "k"), Actor.OPERATOR));
+        new Fact.CommandRequested(
+            COMMAND, new OperatorCommand.LocalRead(N2, "k"), Actor.OPERATOR, null));
     addAt(
         at + 2,
         new Fact.CommandCompleted(
@@ -184,11 +185,11 @@ class OraclesTest {
   @Test
   void quarantineNeedsInjectedDamage() {
     add(fault(FaultKind.FILES, N2, FaultPhase.VERIFIED));
-    add(new Fact.NodeQuarantined(N2, "damaged"));
+    add(new Fact.NodeQuarantined(N2, Phrase.verbatim("damaged")));
     assertThat(found()).isEmpty();
 
     add(fault(FaultKind.SLOW_DISK, N3, FaultPhase.VERIFIED));
-    add(new Fact.NodeQuarantined(N3, "damaged"));
+    add(new Fact.NodeQuarantined(N3, Phrase.verbatim("damaged")));
     assertThat(found()).containsExactly(Kind.FALSE_QUARANTINE);
   }
 
@@ -242,13 +243,13 @@ class OraclesTest {
   }
 
   private void startN2(OperatorCommand command) {
-    add(new Fact.CommandRequested(COMMAND, command));
+    add(new Fact.CommandRequested(COMMAND, command, null, null));
     add(COMMAND, new Fact.NodeStarted(N2, 0, 0));
   }
 
   @Test
   void isolationMayExtendToRefusedMember() {
-    add(new Fact.CommandRequested(COMMAND, new OperatorCommand.AddNode(NodeId.of(4))));
+    add(new Fact.CommandRequested(COMMAND, new OperatorCommand.AddNode(NodeId.of(4)), null, null));
     add(COMMAND, new Fact.LinkCut(N1, NodeId.of(4)));
     add(new Fact.CommandCompleted(COMMAND, REFUSED));
     assertThat(found()).isEmpty();
@@ -338,11 +339,11 @@ class OraclesTest {
 
   private void recover(long counted) {
     add(new Fact.NodeLevels(N1, 1, N1, 20, 20, 20));
-    add(COMMAND, new Fact.QuorumRecovered(N3, 12, List.of(N1, N2), counted, "old"));
+    add(COMMAND, new Fact.QuorumRecovered(N3, 12, List.of(N1, N2), counted, "old", null));
   }
 
   private void wipeN3(boolean confirmed) {
-    add(new Fact.CommandRequested(COMMAND, new NemesisCommand.WipeDisk(N3, confirmed)));
+    add(new Fact.CommandRequested(COMMAND, new NemesisCommand.WipeDisk(N3, confirmed), null, null));
     add(COMMAND, fault(FaultKind.WIPED_DISK, N3, FaultPhase.INJECTING));
   }
 
@@ -398,7 +399,9 @@ class OraclesTest {
         new Fact.CommandRequested(
             COMMAND,
             new SwitchCommand.ForceSwitch(
-                DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON, "ada", "", durationMs, false)));
+                DegradeSwitch.READ_ONLY, SwitchPosition.FORCED_ON, "ada", "", durationMs, false),
+            null,
+            null));
     add(new Fact.CommandCompleted(COMMAND, Outcome.Ok.PLAIN));
     report();
     report(writes(1, 1));
@@ -502,7 +505,9 @@ class OraclesTest {
   }
 
   private void startRebuild(NodeId node) {
-    add(REPAIR, new Fact.RepairChanged(node, RepairKind.REBUILD, RepairPhase.STARTED, "", null));
+    add(
+        REPAIR,
+        new Fact.RepairChanged(node, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.EMPTY, null));
   }
 
   private void configure(NodeId... voters) {
@@ -512,7 +517,7 @@ class OraclesTest {
   }
 
   private static Fact fault(FaultKind kind, NodeId node, FaultPhase phase) {
-    return new Fact.FaultChanged(kind + " " + node, kind, List.of(node), phase, null, null);
+    return new Fact.FaultChanged(kind + " " + node, kind, List.of(node), phase, null, Phrase.EMPTY);
   }
 
   private void add(Fact fact) {

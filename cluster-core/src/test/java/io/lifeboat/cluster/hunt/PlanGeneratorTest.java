@@ -3,7 +3,6 @@ package io.lifeboat.cluster.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.CommandKind;
-import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.fault.FaultDefinition;
 import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.EngineKind;

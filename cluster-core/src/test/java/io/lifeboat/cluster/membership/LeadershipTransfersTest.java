@@ -24,7 +24,7 @@ class LeadershipTransfersTest {
     assertThat(LeadershipTransfers.toOutcome(noReason, NodeId.of(3)))
         .as("the leader may have stepped down")
         .isEqualTo(
-            new Outcome.Info(Explanation.TRANSFER_NOT_COMPLETED.with("n3", noReason.getMessage())));
+            new Outcome.Info(Explanation.TRANSFER_NOT_COMPLETED.of("n3", noReason.getMessage())));
   }
 
   @Test

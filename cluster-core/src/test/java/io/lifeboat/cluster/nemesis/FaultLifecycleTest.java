@@ -107,7 +107,7 @@ class FaultLifecycleTest {
                 List.of(),
                 FaultPhase.FAILED,
                 null,
-                "the leader did not step down"));
+                Phrase.verbatim("the leader did not step down")));
     faults.rollBack(fault.id(), Phrase.verbatim("again"), C1);
     assertThat(phases()).hasSize(4);
   }

@@ -121,7 +121,7 @@ public class FaultsTest {
             1,
             FactRecord.CONDUCTOR,
             null,
-            new Fact.CommandRequested(new CommandId("c1"), command));
+            new Fact.CommandRequested(new CommandId("c1"), command, null, null));
 
     assertThat(FactJson.fromLine(FactJson.toLine(record))).isEqualTo(record);
     assertThat(Faults.of(command).orElseThrow()).isSameAs(fault);

@@ -99,7 +99,7 @@ class NemesisClusterTest {
             .filter(fault -> fault.phase() == FaultPhase.VERIFIED)
             .findFirst()
             .orElseThrow();
-    assertThat(verified.evidence()).contains("message");
+    assertThat(verified.explanation().toString()).contains("message");
     assertThat(watch.all(Fact.LinkCut.class)).as("no whole cut").isEmpty();
     watch.await(
         Fact.Traffic.class,

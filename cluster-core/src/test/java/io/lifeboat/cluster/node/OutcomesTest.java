@@ -26,6 +26,6 @@ class OutcomesTest {
   @Test
   void timeoutMessageOmitsExceptionClass() {
     assertThat(Outcomes.ofError(new CompletionException(new TimeoutException())).detail())
-        .isEqualTo("no answer from the node: the time ran out");
+        .isEqualTo("no answer from the node: the time limit expired");
   }
 }

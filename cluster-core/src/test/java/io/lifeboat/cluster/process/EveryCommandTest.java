@@ -79,7 +79,7 @@ class EveryCommandTest {
     Optional<Explanation> missing =
         NotOffered.by(config.engine(), config.hosting().placement(), command.get());
     missing.ifPresentOrElse(
-        reason -> assertThat(run.outcome(command.get()).detail()).isEqualTo(reason.with()),
+        reason -> assertThat(run.outcome(command.get()).explanation()).isEqualTo(reason.of()),
         () -> run.eventually(command));
     return missing.isEmpty();
   }

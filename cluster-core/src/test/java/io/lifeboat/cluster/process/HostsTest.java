@@ -49,7 +49,7 @@ class HostsTest {
           () ->
               run.outcome(new OperatorCommand.StartNode(second))
                   .detail()
-                  .contains(Explanation.HOST_KEPT_NOTHING.with()));
+                  .contains(Explanation.HOST_KEPT_NOTHING.of().toString()));
       Driven.until(
           "a rebuild without a command",
           () ->
@@ -57,7 +57,7 @@ class HostsTest {
                   .anyMatch(repair -> repair.phase() == RepairPhase.COMPLETED));
       assertThat(run.facts.all(Fact.DamageFound.class)).isEmpty();
       assertThat(run.outcome(new OperatorCommand.ScrubNode(second)).detail())
-          .isEqualTo(Explanation.FILES_ELSEWHERE.with());
+          .isEqualTo(Explanation.FILES_ELSEWHERE.of().toString());
       assertThat(run.facts.all(Fact.HostClock.class).getLast())
           .matches(
               clock -> Math.abs(clock.aheadMicros()) <= clock.errorMicros() + 1_000,

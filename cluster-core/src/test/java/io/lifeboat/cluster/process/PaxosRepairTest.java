@@ -48,7 +48,8 @@ class PaxosRepairTest {
             after,
             Fact.RepairChanged.class,
             f -> f.node().equals(node) && f.phase() == RepairPhase.COMPLETED)
-        .detail();
+        .explanation()
+        .toString();
   }
 
   @Test
@@ -59,13 +60,13 @@ class PaxosRepairTest {
 
       run.ok(new NemesisCommand.KillNode(NodeId.of(3), 0));
       assertThat(run.outcome(new OperatorCommand.RebuildNode(N1)).detail())
-          .isEqualTo(Explanation.PAXOS_TOO_FEW_VOTERS.with(3, 2));
+          .isEqualTo(Explanation.PAXOS_TOO_FEW_VOTERS.of(3, 2).toString());
       run.ok(new OperatorCommand.StartNode(NodeId.of(3)));
 
       run.eventually(() -> new OperatorCommand.RebuildNode(N1));
       run.ok(new NemesisCommand.FreezeNode(NodeId.of(4), 0));
       assertThat(run.outcome(new OperatorCommand.RebuildNode(N2)).detail())
-          .isEqualTo(Explanation.PAXOS_MEMBERS_SILENT.with(N2, "n4"));
+          .isEqualTo(Explanation.PAXOS_MEMBERS_SILENT.of(N2, "n4").toString());
       run.ok(new NemesisCommand.KillNode(NodeId.of(4), 0));
       run.eventually(() -> new OperatorCommand.RebuildNode(N2));
 
@@ -83,7 +84,7 @@ class PaxosRepairTest {
       run.ok(new NemesisCommand.DisturbLinks(Set.of(new Link(N1, N2)), Set.of(), late, 0));
 
       assertThat(run.outcome(new OperatorCommand.RebuildNode(N2)).detail())
-          .isEqualTo(Explanation.PAXOS_NOT_VOTING_YET.with(N2));
+          .isEqualTo(Explanation.PAXOS_NOT_VOTING_YET.of(N2).toString());
     }
   }
 
@@ -102,7 +103,7 @@ class PaxosRepairTest {
     try (Driven run = new Driven(config)) {
       quarantine(run, N2);
       run.ok(new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, true));
-      assertThat(awaitRepair(run, 0, N2)).isEqualTo(Explanation.PAXOS_REJOINED.with());
+      assertThat(awaitRepair(run, 0, N2)).isEqualTo(Explanation.PAXOS_REJOINED.of().toString());
 
       long before = run.facts.lastSequence();
       damage(run, N1, FileDamage.CORRUPT_VOTE);
@@ -111,7 +112,7 @@ class PaxosRepairTest {
           Fact.DamageFound.class,
           f -> f.node().equals(N1) && f.occasion() == ScanOccasion.BACKGROUND);
       assertThat(awaitRepair(run, before, N1)).contains("kept its own promises");
-      assertThat(run.outcome(new OperatorCommand.ScrubNode(N1)).detail()).startsWith("sound");
+      assertThat(run.outcome(new OperatorCommand.ScrubNode(N1)).detail()).startsWith("no damage");
 
       run.ok(new NemesisCommand.KillNode(NodeId.of(3), 0));
       run.assertNothingIsLost();

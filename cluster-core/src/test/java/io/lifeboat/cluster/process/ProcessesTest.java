@@ -51,7 +51,7 @@ class ProcessesTest {
       NodeId second = FactWatch.otherThan(first, 3);
       run.process(second).destroyForcibly();
       assertThat(run.facts.await(Fact.NodeDied.class, f -> true))
-          .isEqualTo(new Fact.NodeDied(second, Explanation.EXIT_BY_SIGNAL.with(9)));
+          .isEqualTo(new Fact.NodeDied(second, Explanation.EXIT_BY_SIGNAL.of(9)));
       run.facts
           .all(Fact.ProcessFigures.class)
           .forEach(f -> ProcessHandle.of(f.pid()).ifPresent(processes::add));
@@ -130,7 +130,7 @@ class ProcessesTest {
     Hosting hosting =
         Hosting.on(List.of(new Host("a", "127.0.0.1", freePort() - 1, agent, List.of())));
     NemesisCommand stranger = new NemesisCommand.Stranger(NodeId.of(1), 0);
-    String refusal = Explanation.STRANGER_REFUSED.with(NodeId.of(1));
+    String refusal = Explanation.STRANGER_REFUSED.of(NodeId.of(1)).toString();
 
     try (Driven run =
         new Driven(Driven.three().withSize(1).withAlgorithm(algorithm).withHosting(hosting))) {
@@ -160,7 +160,7 @@ class ProcessesTest {
             List.of("/bin/sh", "-c", "no-such-lifeboat agent"),
             List.of());
     assertThatThrownBy(() -> new RemoteMachine(host).awaitReady())
-        .hasMessage(Explanation.HOST_WITHOUT_LIFEBOAT.with("b"));
+        .hasMessage(Explanation.HOST_WITHOUT_LIFEBOAT.of("b").toString());
   }
 
   @Test

@@ -303,7 +303,8 @@ class QuorumRecoveryTest {
       run.ok(new NemesisCommand.RevertFault("f2"));
       run.facts.await(Fact.NodeUnfrozen.class, f -> true);
 
-      assertThat(run.facts.all(Fact.NodeKilled.class)).containsExactly(new Fact.NodeKilled(N2));
+      assertThat(run.facts.all(Fact.NodeKilled.class))
+          .containsExactly(new Fact.NodeKilled(N2, null));
       assertThat(run.facts.all(Fact.FaultChanged.class))
           .filteredOn(f -> f.id().equals("f1"))
           .allMatch(f -> f.phase().isActive());

@@ -46,7 +46,7 @@ class SecureClusterTest {
           .extracting(CertificateInfo::untilMillis)
           .doesNotHaveDuplicates();
       assertThat(run.outcome(new NemesisCommand.IsolateNode(N1, 0)))
-          .isEqualTo(new Outcome.Fail(FailReason.NOT_ALLOWED, Explanation.NEEDS_INSTRUCTOR.with()));
+          .isEqualTo(new Outcome.Fail(FailReason.NOT_ALLOWED, Explanation.NEEDS_INSTRUCTOR.of()));
       long before = run.facts.lastSequence();
       run.cluster
           .config()

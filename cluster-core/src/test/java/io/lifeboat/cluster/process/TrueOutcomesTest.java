@@ -45,7 +45,7 @@ class TrueOutcomesTest {
             new OperatorCommand.StopNode(node),
             new OperatorCommand.TransferLeadership(node))) {
       assertThat(run.outcome(needsIt))
-          .isEqualTo(new Outcome.Fail(FailReason.WRONG_STATE, Explanation.IS_FROZEN.with(node)));
+          .isEqualTo(new Outcome.Fail(FailReason.WRONG_STATE, Explanation.IS_FROZEN.of(node)));
     }
 
     CompletableFuture<Outcome> inspected = give(new OperatorCommand.InspectLog(node, 1, 5));
@@ -82,10 +82,10 @@ class TrueOutcomesTest {
           run.served();
           give(new NemesisCommand.StepDown(run.leader()));
           Outcome split = run.outcome(new NemesisCommand.SplitVote(100));
-          if (!split.detail().contains("does not lead")) {
+          if (!split.detail().matches(".* is (not|no longer) the leader.*")) {
             return false;
           }
-          assertPartly(split, "blocked vote messages", "does not lead");
+          assertPartly(split, "blocked vote messages", "the leader");
           return true;
         });
   }

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -49,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 final class DamageRun {
   private static final Pattern EVIDENCE =
       Pattern.compile(
-          "(n[1-9].*?)(, index [0-9]+)?, from byte ([0-9]+): [0-9]+ of ([0-9]+) bits.*");
+          "(n[1-9].*?)(, index [0-9]+)?, from byte ([0-9]+): [0-9,]+ of ([0-9,]+) bits.*");
   private static final long OUTCOME_S = 60;
 
   /** Where it is in a segment, behind the header. */
@@ -296,7 +297,9 @@ final class DamageRun {
     }
     byte[] bytes = Files.readAllBytes(file);
     int from = Integer.parseInt(words.group(3));
-    int to = Math.min(bytes.length, from + Integer.parseInt(words.group(4)) / Byte.SIZE);
+    int to =
+        Math.min(
+            bytes.length, from + Integer.parseInt(words.group(4).replace(",", "")) / Byte.SIZE);
     return Arrays.copyOfRange(bytes, Math.min(from, to), to);
   }
 
@@ -397,7 +400,7 @@ final class DamageRun {
       outcome =
           cluster.submit(command).outcome().toCompletableFuture().get(OUTCOME_S, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      outcome = new Outcome.Info("no outcome in " + OUTCOME_S + " s");
+      outcome = new Outcome.Info(Explanation.NO_ANSWER_IN_MS.of(OUTCOME_S * 1_000));
     }
     if (!(outcome instanceof Outcome.Ok)) {
       trouble += command + ": " + outcome.detail() + " ";

@@ -20,6 +20,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
+import io.lifeboat.cluster.text.Phrase;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * silently, or one write applied wrongly by it. Chosen by the seed, but for the engine's timers.
  */
 final class MemoryDamageRun {
-  private static final Pattern KEY = Pattern.compile(" under (\\S+), where ");
+  private static final Pattern KEY =
+      Pattern.compile(" for (\\S+?)(?: instead of|, but the log has) ");
   private static final int READS = 20;
 
   /** The values of the load are digits and dots; a dot with one bit changed is a slash. */
@@ -152,7 +154,8 @@ final class MemoryDamageRun {
                 f -> f instanceof Fact.FaultChanged c && c.phase() == FaultPhase.VERIFIED,
                 10_000)
             .orElseThrow();
-    Matcher words = KEY.matcher(String.valueOf(((Fact.FaultChanged) verified.fact()).evidence()));
+    Matcher words =
+        KEY.matcher(String.valueOf(((Fact.FaultChanged) verified.fact()).explanation()));
     String key = words.find() ? words.group(1) : "";
     long served = silent && random.nextBoolean() ? wrongAnswers(cluster, node, key) : 0;
     if (!silent) {
@@ -272,7 +275,7 @@ final class MemoryDamageRun {
     try {
       outcome = cluster.submit(command).outcome().toCompletableFuture().get(60, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      outcome = new Outcome.Info("no outcome in 60 s");
+      outcome = new Outcome.Info(Phrase.verbatim("no outcome in 60 s"));
     }
     if (!(outcome instanceof Outcome.Ok)) {
       trouble += command + ": " + outcome.detail() + " ";

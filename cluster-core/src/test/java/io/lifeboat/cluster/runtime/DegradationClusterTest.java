@@ -96,10 +96,10 @@ class DegradationClusterTest {
               fail ->
                   assertThat(fail.detail())
                       .as("refused at the gateway, not after a wait")
-                      .contains(Explanation.BECAUSE_OF_QUORUM.with()));
+                      .contains(Explanation.BECAUSE_OF_QUORUM.of().toString()));
       assertThat(outcome(cluster, new OperatorCommand.ClientRead("greeting", null)).detail())
           .startsWith("hello")
-          .contains("may be behind");
+          .contains("may be stale");
 
       assertThat(outcome(cluster, force(DegradeSwitch.SHED_BATCH, SwitchPosition.FORCED_ON, false)))
           .isInstanceOf(Outcome.Fail.class);
@@ -135,7 +135,9 @@ class DegradationClusterTest {
       Awaitility.await("a refusal")
           .atMost(Duration.ofMinutes(1))
           .until(() ->
-              outcome(cluster, HELLO).detail().contains(Explanation.BECAUSE_OF_QUORUM.with()));
+              outcome(cluster, HELLO)
+                  .detail()
+                  .contains(Explanation.BECAUSE_OF_QUORUM.of().toString()));
       ok(cluster, new NemesisCommand.HealAll(""));
 
       watch.await(Fact.ServiceLevelChanged.class, f -> f.cause() == TreatmentCause.NO_QUORUM);

@@ -131,7 +131,7 @@ class EmbeddedClusterTest {
       assertThat(outcome(cluster, new OperatorCommand.ClientWrite("k", largest + "y")))
           .isInstanceOfSatisfying(
               Outcome.Fail.class,
-              fail -> assertThat(fail.detail()).contains("at most 65472 bytes"));
+              fail -> assertThat(fail.detail()).contains("at most 65,472 bytes"));
       assertThat(outcome(cluster, new OperatorCommand.ClientRead("k", null)).detail())
           .startsWith(largest)
           .doesNotContain("xy");
@@ -155,7 +155,7 @@ class EmbeddedClusterTest {
               Outcome.Fail.class,
               fail -> {
                 assertThat(fail.reason()).isEqualTo(FailReason.READ_ONLY);
-                assertThat(fail.detail()).contains("an operator turned a switch");
+                assertThat(fail.detail()).contains("an operator changed a switch");
               });
       assertThat(outcome(cluster, new OperatorCommand.ClientRead("greeting", null)).detail())
           .startsWith("hello");

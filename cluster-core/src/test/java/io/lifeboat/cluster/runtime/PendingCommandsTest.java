@@ -17,6 +17,7 @@ import io.lifeboat.cluster.node.CommandEffects;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -31,7 +32,7 @@ class PendingCommandsTest {
   private static final NodeId N2 = NodeId.of(2);
   private static final Outcome REFUSAL =
       new Outcome.Fail(
-          FailReason.UNSAFE, Explanation.QUARANTINED.with(N2, Explanation.FILES_DAMAGED.with()));
+          FailReason.UNSAFE, Explanation.QUARANTINED.of(N2, Explanation.FILES_DAMAGED.of()));
 
   private final CommandEffects effects = new CommandEffects();
   private final Map<FutureTask<?>, Long> planned = new LinkedHashMap<>();
@@ -160,9 +161,12 @@ class PendingCommandsTest {
     assertThat(outcome)
         .isEqualTo(
             new Outcome.Info(
-                "partly done: restarted n1, and then stopped n2; the rest failed: n2 is"
-                    + " quarantined: its files are damaged"));
+                Explanation.PARTLY_DONE.of(
+                    Explanation.DID_BOTH.of(
+                        Explanation.DID_RESTART.of(List.of("n1")),
+                        Explanation.DID_STOP.of(List.of("n2"))),
+                    Explanation.QUARANTINED.of("n2", Explanation.FILES_DAMAGED.of()))));
     assertThat(Outcome.isPartlyDone(outcome)).isTrue();
-    assertThat(Outcome.isPartlyDone(new Outcome.Info(Explanation.NO_ANSWER.with()))).isFalse();
+    assertThat(Outcome.isPartlyDone(new Outcome.Info(Explanation.NO_ANSWER.of()))).isFalse();
   }
 }

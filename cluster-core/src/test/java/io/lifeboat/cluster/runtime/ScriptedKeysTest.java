@@ -81,7 +81,7 @@ class ScriptedKeysTest {
   @Test
   void writeDuringBriefingIsReadAtStart() {
     put("price", "0");
-    keys.onCommand(new LogbookCommand.BeginDrill("mine", 1, "{}"), Actor.SCRIPT);
+    keys.onCommand(new LogbookCommand.BeginDrill("mine", 1, "{}", null), Actor.SCRIPT);
     keys.tick();
     reads.getLast().complete(ok("0"));
 

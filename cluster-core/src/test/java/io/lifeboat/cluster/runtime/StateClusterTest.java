@@ -58,7 +58,7 @@ class StateClusterTest {
               Outcome.Fail.class, fail -> assertThat(fail.reason()).isEqualTo(FailReason.UNSAFE));
 
       Outcome compared = ask(cluster, new OperatorCommand.CompareReplicas());
-      assertThat(compared.detail()).contains("changed by something else than its log");
+      assertThat(compared.detail()).contains("memory was changed, but not by a log entry");
       Fact.ReplicasDiffer differ =
           watch.await(Fact.ReplicasDiffer.class, f -> f.index() > agree.index());
       assertThat(differ.suspects()).as("also when it leads").containsExactly(leader);
@@ -66,7 +66,8 @@ class StateClusterTest {
       Fact.KeysDiffer keys = watch.await(Fact.KeysDiffer.class, f -> f.node().equals(leader));
       assertThat(keys.total()).isEqualTo(1);
       KeyDifference difference = keys.differences().getFirst();
-      assertThat(verified.evidence()).contains("under " + difference.key() + ",");
+      assertThat(verified.explanation().toString())
+          .contains(" for " + difference.key() + " instead of");
       assertThat(difference.there()).contains("value of " + difference.key() + " (version ");
       assertThat(difference.here()).isNotEqualTo(difference.there());
       assertThat(keys.compared()).isLessThan(KEYS / 2);
@@ -100,7 +101,7 @@ class StateClusterTest {
           watch.await(
               Fact.FaultChanged.class,
               f -> f.fault() == FaultKind.WRONG_APPLY && f.phase() == FaultPhase.VERIFIED);
-      assertThat(verified.evidence()).contains("eulav rehtona");
+      assertThat(verified.explanation().toString()).contains("eulav rehtona");
       watch.await(
           Fact.FaultChanged.class,
           f -> f.id().equals(verified.id()) && f.phase() == FaultPhase.COMPLETED);

@@ -121,7 +121,7 @@ class StoredSettingsClusterTest {
                   .toCompletableFuture()
                   .join()
                   .detail())
-          .contains(Explanation.BECAUSE_OF_LOADING.with());
+          .contains(Explanation.BECAUSE_OF_LOADING.of().toString());
     }
   }
 
@@ -139,7 +139,7 @@ class StoredSettingsClusterTest {
           CompletableFuture<ClientAnswer> write = running.put("price", "forbidden");
           writes.add(write);
           return write.getNow(null) instanceof ClientAnswer.Refused(_, Phrase why)
-              && why.toString().contains(reason.with())
+              && why.toString().contains(reason.of().toString())
               && !running.facts.all(Fact.LeaderReady.class).isEmpty();
         });
 

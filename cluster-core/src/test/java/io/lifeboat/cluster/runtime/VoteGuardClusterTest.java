@@ -52,7 +52,7 @@ class VoteGuardClusterTest {
               Outcome.Fail.class,
               fail -> {
                 assertThat(fail.reason()).isEqualTo(FailReason.UNSAFE);
-                assertThat(fail.detail()).contains("the vote is damaged (" + leader + ".vote)");
+                assertThat(fail.detail()).contains("term or vote is damaged (" + leader + ".vote)");
               });
       watch.await(Fact.NodeQuarantined.class, f -> f.node().equals(leader));
       assertThat(cluster.report().nodes())
@@ -68,7 +68,11 @@ class VoteGuardClusterTest {
                 assertThat(fail.reason()).isEqualTo(FailReason.UNSAFE);
                 assertThat(fail.detail()).contains(leader + ".vote is damaged");
               });
-      assertThat(watch.await(Fact.NodeStartRefused.class, f -> f.node().equals(leader)).reason())
+      assertThat(
+              watch
+                  .await(Fact.NodeStartRefused.class, f -> f.node().equals(leader))
+                  .explanation()
+                  .toString())
           .contains("must not vote");
       assertThat(cluster.report().nodes())
           .anyMatch(node -> node.node().equals(leader) && node.status() == NodeStatus.STOPPED);

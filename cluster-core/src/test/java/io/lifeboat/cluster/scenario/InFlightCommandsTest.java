@@ -79,7 +79,7 @@ class InFlightCommandsTest {
   }
 
   private void requested(Command command) {
-    tell(new Fact.CommandRequested(ID, command, Actor.OPERATOR));
+    tell(new Fact.CommandRequested(ID, command, Actor.OPERATOR, null));
   }
 
   private void completed() {

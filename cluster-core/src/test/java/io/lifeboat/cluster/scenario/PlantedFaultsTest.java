@@ -122,7 +122,7 @@ class PlantedFaultsTest {
         safety(
             SafetyProperty.ONE_DECREE_PER_SLOT,
             "a slot has two decrees",
-            new Fact.ClusterStarting(List.of(N1, N2), 500, 100, false, 1, Algorithm.PAXOS),
+            new Fact.ClusterStarting(List.of(N1, N2), 500, 100, false, 1, Algorithm.PAXOS, null),
             new Fact.LogBlock(N1, 1, 16, 0, "a"),
             new Fact.LogBlock(N2, 1, 16, 0, "b")),
         safety(
@@ -146,7 +146,7 @@ class PlantedFaultsTest {
   // States
 
   private static Stream<Planted> digestFaults() {
-    Fact starting = new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1);
+    Fact starting = new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1, null, null);
     return Stream.of(
         digests(
             "an entry is applied differently",
@@ -248,7 +248,8 @@ class PlantedFaultsTest {
   private static Stream<Planted> serviceFaults() {
     Fact leaderless =
         new Fact.HealthMeasured(
-            new Health(false, false, 0, 0, 0, 0, true, 0, 0, 0, 0, 1, ServiceLevel.NORMAL, 0));
+            new Health(false, false, 0, 0, 0, 0, true, 0, 0, 0, 0, 1, ServiceLevel.NORMAL, 0),
+            null);
     Fact inVain = figures(RequestKind.LINEARIZABLE_READ, RequestKind.WRITE);
     RunEvidence unserved = run(leaderless, inVain, inVain);
     RunEvidence away = run(new Fact.ServiceUnavailable(1_000), new Fact.ServiceAvailable(2_000));
@@ -309,7 +310,10 @@ class PlantedFaultsTest {
         0,
         32,
         0,
-        10);
+        10,
+        null,
+        null,
+        null);
   }
 
   // Recovery
@@ -363,7 +367,8 @@ class PlantedFaultsTest {
         .evaluate(
             run(
                 Stream.of(phases)
-                    .map(phase -> new Fact.RepairChanged(N1, RepairKind.REBUILD, phase, "", null))
+                    .map(phase ->
+                        new Fact.RepairChanged(N1, RepairKind.REBUILD, phase, Phrase.EMPTY, null))
                     .toArray(Fact[]::new)));
   }
 

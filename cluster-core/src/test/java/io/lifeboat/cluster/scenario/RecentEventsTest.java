@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -37,8 +38,12 @@ class RecentEventsTest {
     CommandId restore = new CommandId("c2");
     tell(new Fact.NodeStarted(N2, 1, 0), null);
     tell(new Fact.LeaderReady(N2, 1, 1), null);
-    tell(new Fact.CommandRequested(verify, new OperatorCommand.VerifyBackup("latest")), verify);
-    tell(new Fact.CommandRequested(restore, new OperatorCommand.RestoreBackup("latest")), restore);
+    tell(
+        new Fact.CommandRequested(verify, new OperatorCommand.VerifyBackup("latest"), null, null),
+        verify);
+    tell(
+        new Fact.CommandRequested(restore, new OperatorCommand.RestoreBackup("latest"), null, null),
+        restore);
     tell(new Fact.BackupChecked("b", null), verify);
     assertThat(first(EventKind.RESTORE_STARTED, 0)).isNull();
 
@@ -48,8 +53,12 @@ class RecentEventsTest {
 
   @Test
   void onlyRepairStartCountsAsEvent() {
-    tell(new Fact.RepairChanged(N1, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null), null);
-    tell(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "", null), null);
+    tell(
+        new Fact.RepairChanged(N1, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.EMPTY, null),
+        null);
+    tell(
+        new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.EMPTY, null),
+        null);
 
     assertThat(first(EventKind.REPAIR_STARTED, 0).node()).isEqualTo(N2);
   }
@@ -80,7 +89,7 @@ class RecentEventsTest {
   void requestedCompactionCountsWhenItIsVerified() {
     CommandId id = new CommandId("c1");
     tell(new Fact.LogShape(N1, 1, 90, 0, List.of()), null);
-    tell(new Fact.CommandRequested(id, new OperatorCommand.CompactLog(N1)), id);
+    tell(new Fact.CommandRequested(id, new OperatorCommand.CompactLog(N1), null, null), id);
     tell(new Fact.LogShape(N1, 30, 90, 80, List.of()), null);
     long verified = tell(new Fact.LogCompacted(N1, 60, 80), id);
 

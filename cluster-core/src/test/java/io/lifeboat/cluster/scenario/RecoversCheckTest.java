@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -17,6 +18,7 @@ import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -36,7 +38,7 @@ class RecoversCheckTest {
 
   private ScriptedCluster cluster;
   private List<Integer> applying = List.of(1, 2, 3);
-  private Outcome written = new Outcome.Ok("v (index 7)");
+  private Outcome written = new Outcome.Ok(Explanation.READ_VALUE.of("v", 7));
 
   @Test
   void holdsWhileMinorityStaysDown() throws Exception {
@@ -58,7 +60,7 @@ class RecoversCheckTest {
 
   @Test
   void detectsLeaderThatAcceptsNoWrites() throws Exception {
-    written = new Outcome.Fail(FailReason.ENGINE, "stuck");
+    written = new Outcome.Fail(FailReason.ENGINE, Phrase.verbatim("stuck"));
 
     assertFailed(
         run("", SHORT_MS, _ -> {}), RecoveryResult.Stage.NO_WRITE, "no write was acknowledged");
@@ -101,10 +103,14 @@ class RecoversCheckTest {
     Runnable interrupt =
         () -> {
           cluster.tell(
-              new Fact.RepairChanged(node, RepairKind.REBUILD, RepairPhase.STARTED, "", null), id);
+              new Fact.RepairChanged(
+                  node, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.EMPTY, null),
+              id);
           cluster.tell(new Fact.NodeRemoved(node), id);
           cluster.tell(
-              new Fact.RepairChanged(node, RepairKind.REBUILD, RepairPhase.FAILED, "", null), id);
+              new Fact.RepairChanged(
+                  node, RepairKind.REBUILD, RepairPhase.FAILED, Phrase.EMPTY, null),
+              id);
         };
 
     RunResult result = run("", 2_000, c -> c.afterStart = interrupt);
@@ -147,7 +153,8 @@ class RecoversCheckTest {
             c -> c.afterStart = () -> c.elects = false);
     applying = List.of(1, 2);
     Fact cut =
-        new Fact.FaultChanged("f1", FaultKind.PARTITION, List.of(), FaultPhase.RUNNING, null, null);
+        new Fact.FaultChanged(
+            "f1", FaultKind.PARTITION, List.of(), FaultPhase.RUNNING, null, Phrase.EMPTY);
     RunResult split = run("", SHORT_MS, c -> c.afterStart = () -> c.tell(cut));
 
     assertThat(down.report().checks().getFirst().verdict()).isEqualTo(Verdict.BROKEN);
@@ -164,7 +171,7 @@ class RecoversCheckTest {
   void damagedNodeDoesNotCountTowardMajority() throws Exception {
     Fact damage =
         new Fact.FaultChanged(
-            "f1", FaultKind.FILES, List.of(NodeId.of(2)), FaultPhase.VERIFIED, null, null);
+            "f1", FaultKind.FILES, List.of(NodeId.of(2)), FaultPhase.VERIFIED, null, Phrase.EMPTY);
 
     RunResult result =
         run(
@@ -187,7 +194,7 @@ class RecoversCheckTest {
     applying = List.of(1, 2);
     Fact damage =
         new Fact.FaultChanged(
-            "f1", FaultKind.FILES, List.of(NodeId.of(3)), FaultPhase.VERIFIED, null, null);
+            "f1", FaultKind.FILES, List.of(NodeId.of(3)), FaultPhase.VERIFIED, null, Phrase.EMPTY);
 
     RunResult result = run("", PATIENT_MS, c -> c.afterStart = () -> c.tell(damage));
 

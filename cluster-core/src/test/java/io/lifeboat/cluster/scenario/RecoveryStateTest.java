@@ -7,6 +7,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,7 @@ class RecoveryStateTest {
 
     accept(
         new Fact.FaultChanged(
-            "f1", FaultKind.SLOW_DISK, List.of(N1), FaultPhase.INJECTING, null, ""));
+            "f1", FaultKind.SLOW_DISK, List.of(N1), FaultPhase.INJECTING, null, Phrase.EMPTY));
     accept(new Fact.DiskLatency(N1, true, 350));
     assertThat(state.hasSlowDisk()).isFalse();
   }
@@ -47,7 +48,7 @@ class RecoveryStateTest {
     }
     assertThat(state.lowestAppliedIndex()).isEqualTo(100);
 
-    accept(new Fact.NodeKilled(N1));
+    accept(new Fact.NodeKilled(N1, null));
     assertThat(state.lowestAppliedIndex()).isEqualTo(200);
   }
 }

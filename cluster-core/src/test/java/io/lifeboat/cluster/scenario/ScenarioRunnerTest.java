@@ -155,7 +155,7 @@ class ScenarioRunnerTest {
 
   @Test
   void multiNodeStepCountsFailedCommands() throws Exception {
-    Outcome refused = new Outcome.Fail(FailReason.WRONG_STATE, "n3 is busy");
+    Outcome refused = new Outcome.Fail(FailReason.WRONG_STATE, Phrase.verbatim("n3 is busy"));
     ScenarioReport report =
         run(
             3,
@@ -274,7 +274,7 @@ class ScenarioRunnerTest {
                 command ->
                     CompletableFuture.completedFuture(
                         command instanceof OperatorCommand.SetWorkload
-                            ? new Outcome.Info("no answer yet")
+                            ? new Outcome.Info(Phrase.verbatim("no answer yet"))
                             : Outcome.Ok.PLAIN));
     assertThat(verdict(silent, "digests-agree")).isEqualTo(Verdict.NOT_KNOWN);
     assertThat(silent.digests().agree()).isNull();
@@ -333,7 +333,8 @@ class ScenarioRunnerTest {
                     command ->
                         CompletableFuture.completedFuture(
                             command instanceof NemesisCommand.KillNode
-                                ? new Outcome.Fail(FailReason.FAULTS_BLOCKED, "re-arm first")
+                                ? new Outcome.Fail(
+                                    FailReason.FAULTS_BLOCKED, Phrase.verbatim("re-arm first"))
                                 : Outcome.Ok.PLAIN));
     assertThat(result(failed, "steps-carried-out"))
         .isEqualTo(
@@ -381,7 +382,7 @@ class ScenarioRunnerTest {
 
   @Test
   void reportsReadResultAndChecksExpectedValue() throws Exception {
-    Outcome answer = new Outcome.Ok("54321 (index 9)");
+    Outcome answer = new Outcome.Ok(Explanation.READ_VALUE.of("54321", 9));
     ScenarioReport free = read("", answer);
     assertThat(free.steps().getFirst().detail()).isEqualTo("returned 54321 (index 9)");
     assertThat(verdict(free, "steps-carried-out")).isEqualTo(Verdict.HOLDS);
@@ -399,11 +400,12 @@ class ScenarioRunnerTest {
         .isEqualTo(Verdict.BROKEN);
     assertThat(
             verdict(
-                read(", \"expectValue\": null", new Outcome.Ok("no value")), "steps-carried-out"))
+                read(", \"expectValue\": null", new Outcome.Ok(Explanation.READ_NOTHING.of())),
+                "steps-carried-out"))
         .isEqualTo(Verdict.HOLDS);
     assertThat(
             verdict(
-                read(", \"expectValue\": \"v\"", new Outcome.Info("no answer")),
+                read(", \"expectValue\": \"v\"", new Outcome.Info(Phrase.verbatim("no answer"))),
                 "steps-carried-out"))
         .isEqualTo(Verdict.NOT_KNOWN);
   }
@@ -423,7 +425,7 @@ class ScenarioRunnerTest {
                     command ->
                         CompletableFuture.completedFuture(
                             command instanceof OperatorCommand.ClientWrite
-                                ? new Outcome.Fail(FailReason.READ_ONLY, "")
+                                ? new Outcome.Fail(FailReason.READ_ONLY, Phrase.EMPTY)
                                 : Outcome.Ok.PLAIN));
     assertThat(verdict(refused, "steps-carried-out")).isEqualTo(Verdict.HOLDS);
 
@@ -522,13 +524,7 @@ class ScenarioRunnerTest {
                                 FaultPhase.INJECTING, FaultPhase.REVERTING, FaultPhase.FAILED)) {
                           c.tell(
                               new Fact.FaultChanged(
-                                  "f1",
-                                  FaultKind.KILL,
-                                  List.of(kill.node()),
-                                  phase,
-                                  null,
-                                  reason.toString(),
-                                  reason),
+                                  "f1", FaultKind.KILL, List.of(kill.node()), phase, null, reason),
                               new CommandId("c" + c.commands.size()));
                         }
                       }

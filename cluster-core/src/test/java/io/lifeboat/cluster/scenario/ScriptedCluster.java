@@ -67,7 +67,9 @@ class ScriptedCluster implements AuditedCluster {
             config.electionTimeoutMs(),
             config.heartbeatMs(),
             config.flushOnCommit(),
-            config.seed()));
+            config.seed(),
+            null,
+            null));
     config.nodes().forEach(this::up);
     elect();
     afterStart.run();
@@ -78,7 +80,7 @@ class ScriptedCluster implements AuditedCluster {
   public synchronized Submission submit(Command command, Actor actor) {
     commands.add(command);
     CommandId id = new CommandId("c" + commands.size());
-    tell(new Fact.CommandRequested(id, command, actor));
+    tell(new Fact.CommandRequested(id, command, actor, null));
     CompletionStage<Outcome> answer = answers.apply(command);
     if (answer.toCompletableFuture().getNow(null) instanceof Outcome.Ok) {
       follow(command);
@@ -89,7 +91,8 @@ class ScriptedCluster implements AuditedCluster {
 
   private void follow(Command command) {
     switch (command) {
-      case NemesisCommand.KillNode kill -> down(kill.node(), new Fact.NodeKilled(kill.node()));
+      case NemesisCommand.KillNode kill ->
+          down(kill.node(), new Fact.NodeKilled(kill.node(), null));
       case OperatorCommand.StopNode stop -> down(stop.node(), new Fact.NodeStopped(stop.node()));
       case NemesisCommand.FreezeNode hold -> down(hold.node(), new Fact.NodeFrozen(hold.node()));
       case OperatorCommand.StartNode start -> up(start.node());

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Target.ByRole;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -28,7 +29,7 @@ class TargetResolverTest {
 
   @BeforeEach
   void startFiveLedByN1() {
-    tell(new Fact.ClusterStarting(ALL, 500, 100, false, 1));
+    tell(new Fact.ClusterStarting(ALL, 500, 100, false, 1, null, null));
     ALL.forEach(node -> tell(new Fact.NodeStarted(node, 0, 0)));
     tell(new Fact.LeaderElected(N1, 1));
     tell(new Fact.LeaderReady(N1, 1, 1));
@@ -78,14 +79,14 @@ class TargetResolverTest {
     assertThat(resolve(ByRole.MINORITY)).hasSize(2);
     assertThat(resolve(ByRole.MAJORITY)).hasSize(3);
 
-    tell(new Fact.NodeKilled(N3));
+    tell(new Fact.NodeKilled(N3, null));
     assertThat(resolve(ByRole.MAJORITY)).hasSize(3).doesNotContain(N3);
     assertThat(resolve(ByRole.ALL)).hasSize(4).doesNotContain(N3);
   }
 
   @Test
   void resolvesKilledAndStoppedNodes() {
-    tell(new Fact.NodeKilled(N3));
+    tell(new Fact.NodeKilled(N3, null));
     tell(new Fact.NodeStopped(N2));
 
     assertThat(resolve(ByRole.KILLED)).containsExactly(N3);
@@ -150,7 +151,7 @@ class TargetResolverTest {
   }
 
   private static Fact fault(String id, FaultKind kind, NodeId node, FaultPhase phase) {
-    return new Fact.FaultChanged(id, kind, List.of(node), phase, null, null);
+    return new Fact.FaultChanged(id, kind, List.of(node), phase, null, Phrase.EMPTY);
   }
 
   private void tell(Fact fact) {

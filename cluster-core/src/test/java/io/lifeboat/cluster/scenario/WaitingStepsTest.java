@@ -21,6 +21,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -285,7 +286,8 @@ class WaitingStepsTest {
                     command ->
                         command instanceof NemesisCommand.IsolateNode
                             ? new CompletableFuture<>()
-                            : CompletableFuture.completedFuture(new Outcome.Info("timed out")));
+                            : CompletableFuture.completedFuture(
+                                new Outcome.Info(Phrase.verbatim("timed out"))));
 
     assertThat(report.steps())
         .extracting(StepReport::asExpected)

@@ -102,7 +102,7 @@ class AuditCheckTest {
   void doesNotReplaceUnreadableKey() throws IOException {
     Path key = Files.writeString(folder.resolve("console.pem"), "mine");
     assertThatThrownBy(() -> new AuditFile(folder))
-        .hasMessage(Explanation.KEY_FILE_DAMAGED.with(key));
+        .hasMessage(Explanation.KEY_FILE_DAMAGED.of(key).toString());
     assertThat(key).hasContent("mine");
   }
 

@@ -228,10 +228,10 @@ class WriteLedgerTest {
   @Test
   void countsDuplicateRevisionAsLostImmediately() {
     acknowledge("a", 3);
-    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(3, 0L, 3L));
+    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(3, 0L, 3L, null));
 
     acknowledgeAtRevision("a", 3);
-    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(4, 1L, 3L));
+    assertThat(ledger.writeCounts()).isEqualTo(new Fact.WritesCounted(4, 1L, 3L, null));
   }
 
   @Test

@@ -75,7 +75,7 @@ record OutcomeFormatter(ConsoleState state, Messages messages) {
   private TerminalReply describe(Command command, Outcome outcome) {
     Text name = CommandText.of(command).name();
     Object detail = Phrases.toText(outcome.explanation());
-    boolean hasDetail = !outcome.detail().isEmpty();
+    boolean hasDetail = !outcome.explanation().isEmpty();
     return switch (outcome) {
       case Outcome.Ok _ ->
           TerminalReply.done(

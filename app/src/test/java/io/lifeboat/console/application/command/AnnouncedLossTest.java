@@ -19,7 +19,8 @@ class AnnouncedLossTest {
     List<TermRun> runs = List.of(new TermRun(1, 1));
     List<FactRecord> facts = new ArrayList<>();
     Stream.of(
-            new Fact.ClusterStarting(List.of(leader, behind, NodeId.of(3)), 300, 60, false, 1),
+            new Fact.ClusterStarting(
+                List.of(leader, behind, NodeId.of(3)), 300, 60, false, 1, null, null),
             new Fact.NodeStarted(leader, 0, 0),
             new Fact.NodeStarted(behind, 0, 0),
             new Fact.LogShape(leader, 1, 20, 0, runs),

@@ -38,7 +38,8 @@ class ClientPlacementTest {
   void choiceNeedsNodesOnBothSidesAndNoDrill() {
     assertThat(ClientPlacement.of(Facts.healthy(3).state())).isEmpty();
     assertThat(ClientPlacement.of(split(Set.of(NodeId.CLIENT)).state())).isEmpty();
-    Facts drill = split(Set.of(N3)).requested("c2", new LogbookCommand.BeginDrill("d", 1, "{}"));
+    Facts drill =
+        split(Set.of(N3)).requested("c2", new LogbookCommand.BeginDrill("d", 1, "{}", null));
     assertThat(ClientPlacement.of(drill.state())).isEmpty();
     drill.requested("c3", new LogbookCommand.EndDrill(LogbookCommand.DrillEnd.DONE));
     assertThat(ClientPlacement.of(drill.state())).isPresent();

@@ -33,6 +33,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.Golden;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
@@ -439,12 +440,13 @@ class CommandPreviewTest {
             new LogbookCommand.WriteNote("n3 was slow", true),
             new LogbookCommand.ActOnAlarm("no-leader/cluster", AlarmAct.ACKNOWLEDGE, 0),
             new LogbookCommand.ActOnAlarm("replica-lagging/n3", AlarmAct.SHELVE, 15),
-            new LogbookCommand.BeginDrill("the-leader-dies", 7, "{}"),
+            new LogbookCommand.BeginDrill("the-leader-dies", 7, "{}", null),
             new LogbookCommand.BeginMalfunction("leader-killed", List.of(N2)),
             new LogbookCommand.GiveCue("diagnose"),
             new LogbookCommand.TakeHint("diagnose", 1),
             new LogbookCommand.Diagnose("leader-killed", List.of(N2)),
             new LogbookCommand.EndDrill(DrillEnd.DONE),
+            new LogbookCommand.FinalScore(67, 70, true),
             new LogbookCommand.Hold(true),
             new LogbookCommand.Attend("Ada", true),
             new LogbookCommand.Housekeeping(true))
@@ -498,7 +500,7 @@ class CommandPreviewTest {
 
   private static Fact running(String id, FaultKind kind) {
     NodeId target = kind == FaultKind.ISOLATE ? N3 : N2;
-    return new Fact.FaultChanged(id, kind, List.of(target), FaultPhase.RUNNING, null, null);
+    return new Fact.FaultChanged(id, kind, List.of(target), FaultPhase.RUNNING, null, Phrase.EMPTY);
   }
 
   private static NemesisCommand.KillNode kill(int node) {
@@ -548,7 +550,7 @@ class CommandPreviewTest {
 
     ConsoleState after =
         survivors()
-            .add(new Fact.QuorumRecovered(N1, 120, List.of(N2, N3), 0, "before-recovery-1"))
+            .add(new Fact.QuorumRecovered(N1, 120, List.of(N2, N3), 0, "before-recovery-1", null))
             .add(
                 new Fact.ConfigurationChanged(
                     N1, 120, 0, List.of(new Member(N1, MemberType.VOTER))))

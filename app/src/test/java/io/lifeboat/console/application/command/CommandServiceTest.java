@@ -61,6 +61,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.FakeCluster;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
@@ -611,7 +612,8 @@ class CommandServiceTest {
     Submission submission = service.submit(new KillNode(N2, 0));
     assertThat(submission.id().value()).isEqualTo("r1");
     assertThat(submission.outcome().toCompletableFuture())
-        .isCompletedWithValue(new Outcome.Fail(FailReason.WRONG_STATE, "n2 is not running."));
+        .isCompletedWithValue(
+            new Outcome.Fail(FailReason.WRONG_STATE, Phrase.verbatim("n2 is not running.")));
     assertThat(cluster.asked()).isEmpty();
   }
 

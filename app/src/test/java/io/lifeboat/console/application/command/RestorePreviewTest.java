@@ -26,7 +26,7 @@ class RestorePreviewTest {
   @Test
   void addsTheWritesSinceTheLastCount() {
     assertThat(preview("b")).contains("undoes one acknowledged write.");
-    facts.add(new Fact.WritesCounted(15_099, 0L));
+    facts.add(new Fact.WritesCounted(15_099, 0L, null, null));
     assertThat(preview("latest")).contains("undoes 15,000 acknowledged writes.");
     facts.add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT.withEnabled(true)));
     assertThat(preview("b")).contains("15,000 acknowledged writes, plus any that the load makes");
@@ -49,7 +49,7 @@ class RestorePreviewTest {
   @Test
   void warnsOfBackupFromAbandonedLog() {
     assertThat(preview("latest")).doesNotContain("quorum recovery");
-    facts.add(new Fact.QuorumRecovered(NodeId.of(1), 4, List.of(), 1, "before-recovery-1"));
+    facts.add(new Fact.QuorumRecovered(NodeId.of(1), 4, List.of(), 1, "before-recovery-1", null));
     assertThat(preview("latest")).contains("writes that the quorum recovery lost");
     facts.add(new Fact.BackupWritten(new BackupInfo("c", 7, 2, 1, BACKUP.createdAt()), 1));
     assertThat(preview("latest")).doesNotContain("quorum recovery");

@@ -27,13 +27,14 @@ class SurvivorPreviewTest {
 
   @Test
   void announcesWriteAcknowledgedAfterTheLastReport() {
-    assertThat(preview(N1, new Fact.WritesCounted(50, 0L, 121L))).contains("writes may be lost");
+    assertThat(preview(N1, new Fact.WritesCounted(50, 0L, 121L, null)))
+        .contains("writes may be lost");
   }
 
   @Test
   void previewAndEventNameTheUndoneRestore() {
     BackupInfo backup = new BackupInfo("monday", 1, 1, 1, "2026-01-01T00:00:00Z");
-    assertThat(preview(N2, new Fact.BackupRestored(backup, 100)))
+    assertThat(preview(N2, new Fact.BackupRestored(backup, 100, null)))
         .contains("undoes the restore of monday");
 
     Fact done = new Fact.QuorumRecovered(N2, 90, List.of(N1), 0, "old", List.of("monday"));

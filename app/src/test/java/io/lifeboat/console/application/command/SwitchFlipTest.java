@@ -66,7 +66,8 @@ class SwitchFlipTest {
                         table.treatment(each),
                         table.decision(each).cause()))
                 .toList(),
-            health));
+            health,
+            null));
     for (DegradeSwitch each : DegradeSwitch.values()) {
       facts.add(
           new Fact.DegradeSwitchChanged(

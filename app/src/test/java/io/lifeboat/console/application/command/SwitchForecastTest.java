@@ -23,7 +23,7 @@ class SwitchForecastTest {
     List<ClassTreatment> table = Degradations.table(level);
     Facts facts =
         Facts.healthy(3)
-            .add(new Fact.TreatmentsChanged(table, Degradations.health(true, 5)))
+            .add(new Fact.TreatmentsChanged(table, Degradations.health(true, 5), null))
             .add(Degradations.figures(25, 0));
     return SwitchForecast.of(facts.state()).orElseThrow().effectOf(name);
   }

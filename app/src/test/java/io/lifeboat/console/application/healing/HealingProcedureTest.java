@@ -3,6 +3,7 @@ package io.lifeboat.console.application.healing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
@@ -19,6 +20,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
@@ -86,7 +88,9 @@ class HealingProcedureTest {
 
     for (String id : List.of("c2", "c3")) {
       assertThat(healing.nextCommands(damaged.state(), 1)).containsExactly(repair);
-      damaged.requested(id, repair).completed(id, new Outcome.Fail(FailReason.NO_LEADER, ""));
+      damaged
+          .requested(id, repair)
+          .completed(id, new Outcome.Fail(FailReason.NO_LEADER, Phrase.EMPTY));
     }
 
     assertThat(healing.nextCommands(damaged.state(), 1)).isEmpty();
@@ -142,11 +146,13 @@ class HealingProcedureTest {
     assertThat(healing.nextCommands(state(), 4)).containsExactly(new StartNode(N3));
     facts.add(new Fact.NodeStarting(N3)).add(new Fact.NodeStarted(N3, 1, 10));
     assertThat(healing.nextCommands(state(), 5)).containsExactly(new RebuildNode(N2));
-    facts.add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "", null));
+    facts.add(
+        new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.EMPTY, null));
     assertThat(healing.nextCommands(state(), 6)).isEmpty();
     assertThat(healing.isFinished()).isFalse();
 
-    facts.add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null));
+    facts.add(
+        new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.EMPTY, null));
     assertThat(healing.nextCommands(state(), 7)).isEmpty();
     assertThat(healing.isFinished()).isTrue();
     assertThat(english(healing.report(state())))
@@ -160,7 +166,9 @@ class HealingProcedureTest {
         Facts.healthy(3)
             .requested("c1", new AddNode(N4))
             .add(new Fact.NodeStarting(N4), "c1")
-            .add(new Fact.NodeStartRefused(N4, "etcdserver: unhealthy cluster"), "c1");
+            .add(
+                new Fact.NodeStartRefused(N4, Phrase.verbatim("etcdserver: unhealthy cluster")),
+                "c1");
 
     assertThat(Deviation.of(adding.state(), "")).isEmpty();
   }
@@ -175,7 +183,8 @@ class HealingProcedureTest {
     stopped
         .requested("c1", new StartNode(N3))
         .add(new Fact.NodeRemoved(N3))
-        .completed("c1", new Outcome.Fail(FailReason.WRONG_STATE, "n3 was removed"));
+        .completed(
+            "c1", new Outcome.Fail(FailReason.WRONG_STATE, Explanation.WAS_REMOVED.of("n3")));
 
     assertThat(english(healing.report(stopped.state()))).doesNotContain("n3 started");
   }
@@ -188,7 +197,9 @@ class HealingProcedureTest {
     facts.add(new Fact.NodeStarted(N4, 1, 10)).add(new Fact.NodeStarted(N3, 1, 10));
     Command rebuild = new RebuildNode(N2);
     assertThat(healing.nextCommands(state(), 2)).containsExactly(rebuild);
-    facts.requested("c9", rebuild).completed("c9", new Outcome.Fail(FailReason.ENGINE, "no room"));
+    facts
+        .requested("c9", rebuild)
+        .completed("c9", new Outcome.Fail(FailReason.ENGINE, Phrase.verbatim("no room")));
     healing.nextCommands(state(), 3);
     assertThat(healing.isFinished()).isTrue();
     assertThat(english(healing.report(state()))).endsWith("Not healed: n2 has damaged data.");
@@ -310,7 +321,9 @@ class HealingProcedureTest {
 
     healing.nextCommands(down.add(new Fact.NodeStarting(N2)).state(), 2);
 
-    assertThat(healing.nextCommands(down.add(new Fact.NodeQuarantined(N2, "lost")).state(), 3))
+    assertThat(
+            healing.nextCommands(
+                down.add(new Fact.NodeQuarantined(N2, Phrase.verbatim("lost"))).state(), 3))
         .containsExactly(new RebuildNode(N2));
   }
 

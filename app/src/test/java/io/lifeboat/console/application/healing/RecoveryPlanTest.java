@@ -105,7 +105,9 @@ class RecoveryPlanTest {
             .add(Degradations.level(ServiceLevel.READ_ONLY, TreatmentCause.POLICY))
             .add(
                 new Fact.TreatmentsChanged(
-                    Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(true, 1)));
+                    Degradations.table(ServiceLevel.READ_ONLY),
+                    Degradations.health(true, 1),
+                    null));
 
     assertThat(RecoveryPlan.of(facts.state()).steps().getFirst().command())
         .isInstanceOf(ActivatePolicy.class);
@@ -116,7 +118,7 @@ class RecoveryPlanTest {
     return Stream.of(
         new Fact.BreakerChanged(Degradations.breaker(BreakerState.OPEN)),
         new Fact.TreatmentsChanged(
-            Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 1)));
+            Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 1), null));
   }
 
   @ParameterizedTest

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.Served;
@@ -108,10 +109,14 @@ class MetricsTest {
   @Test
   void nodeStaysDownWhileItsRepairHasNotSucceeded() throws Exception {
     facts
-        .add(new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.STARTED, "", null), "c1")
+        .add(
+            new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.EMPTY, null),
+            "c1")
         .add(new Fact.NodeRemoved(N3), "c1");
     assertThat(get("/metrics")).contains("node_up{node=\"n3\"} 0");
-    facts.add(new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.FAILED, "", null), "c1");
+    facts.add(
+        new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.FAILED, Phrase.EMPTY, null),
+        "c1");
     assertThat(get("/metrics")).contains("node_up{node=\"n3\"} 0");
   }
 

@@ -3,7 +3,6 @@ package io.lifeboat.console.application.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.LegacySentences;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.text.Phrase;
 import org.junit.jupiter.api.Test;
@@ -11,10 +10,7 @@ import org.junit.jupiter.api.Test;
 class ScenarioRunnersTest {
   @Test
   void explainsInTheWordsOfTheConsole() {
-    assertThat(
-            words(
-                LegacySentences.orParse(
-                    null, "it waited until its patience was over; nothing was sent")))
+    assertThat(words(Explanation.QUEUED_TOO_LONG.of()))
         .isEqualTo("it timed out in the queue; nothing was sent");
     assertThat(words(Explanation.RESTORED_UNDOING.of(1, 1)))
         .isEqualTo("1 key was restored; one acknowledged write was undone");

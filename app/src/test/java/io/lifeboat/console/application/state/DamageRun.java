@@ -22,6 +22,7 @@ import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SegmentSummary;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 
 /**
@@ -62,7 +63,7 @@ public final class DamageRun {
         .add(new Fact.NodeStarting(N2), "c2")
         .add(damage(ScanOccasion.BEFORE_START), "c2")
         .add(scrubbed(2, ScanOccasion.BEFORE_START, 1), "c2")
-        .add(new Fact.NodeQuarantined(N2, "record 412 is damaged"), "c2")
+        .add(new Fact.NodeQuarantined(N2, Phrase.verbatim("record 412 is damaged")), "c2")
         .requested("c3", new OperatorCommand.InspectRecords(N2, 412, 1))
         .add(new Fact.JournalRecords(N2, List.of(record())), "c3")
         .completed("c3", Outcome.Ok.PLAIN)
@@ -95,7 +96,11 @@ public final class DamageRun {
         .completed("c6", Outcome.Ok.PLAIN)
         .add(
             new Fact.RepairChanged(
-                N3, RepairKind.RECORDS, RepairPhase.FAILED, "no peer has record 412", null))
+                N3,
+                RepairKind.RECORDS,
+                RepairPhase.FAILED,
+                Phrase.verbatim("no peer has record 412"),
+                null))
         .add(differ(700, List.of()))
         .add(new Fact.ReplicasAgree(720, "00ff", List.of(N1, N2, N3)))
         .requested("c7", new OperatorCommand.BackUp())
@@ -103,7 +108,7 @@ public final class DamageRun {
         .completed("c7", Outcome.Ok.PLAIN)
         .add(new Fact.BackupChecked("backup-1", null))
         .add(new Fact.BackupChecked("backup-1", "state.bin: SHA-256 differs"))
-        .add(new Fact.BackupRestored(BACKUP, 3))
+        .add(new Fact.BackupRestored(BACKUP, 3, null))
         .requested("c8", new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, true))
         .add(new Fact.SwitchChanged(SwitchName.AUTO_REPAIR, true), "c8");
   }
@@ -135,7 +140,7 @@ public final class DamageRun {
   }
 
   private static Fact.RepairChanged repair(RepairKind kind, RepairPhase phase) {
-    return new Fact.RepairChanged(N2, kind, phase, "as a fresh learner", 720_000L);
+    return new Fact.RepairChanged(N2, kind, phase, Phrase.verbatim("as a fresh learner"), 720_000L);
   }
 
   public static Fact.ReplicasDiffer differ(long index, List<NodeId> suspects) {

@@ -27,7 +27,7 @@ public final class DegradationRun {
         .add(new Fact.PolicyActivated(Degradations.POLICY, null, Degradations.EPOCH + 13))
         .add(
             new Fact.TreatmentsChanged(
-                Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 12)))
+                Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 12), null))
         .add(Degradations.level(ServiceLevel.NORMAL, null))
         .pause(4_000)
         .killed(2)
@@ -35,7 +35,7 @@ public final class DegradationRun {
         .pause(300)
         .add(
             new Fact.TreatmentsChanged(
-                Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 480)))
+                Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 480), null))
         .add(Degradations.level(ServiceLevel.READ_ONLY, TreatmentCause.NO_QUORUM))
         .add(turned(DegradeSwitch.READ_ONLY, true, true))
         .add(turned(DegradeSwitch.STALE_READS, true, true))
@@ -115,7 +115,7 @@ public final class DegradationRun {
                 PolicyConsequence.BUILT_IN))
         .add(
             new Fact.TreatmentsChanged(
-                Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 480)))
+                Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 480), null))
         .requested("c6", new SwitchCommand.SetTolerance(ToleranceLevel.HIGH))
         .add(new Fact.ToleranceChanged(ToleranceLevel.HIGH), "c6");
     return facts;

@@ -131,6 +131,9 @@ public final class Degradations {
         17,
         64,
         2,
-        40);
+        40,
+        null,
+        null,
+        null);
   }
 }

@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +84,7 @@ public final class Facts {
   }
 
   public Facts killed(int node) {
-    return add(new Fact.NodeKilled(NodeId.of(node)));
+    return add(new Fact.NodeKilled(NodeId.of(node), null));
   }
 
   public Facts asks(int from, int to, MessageKind kind, long term) {
@@ -134,7 +135,7 @@ public final class Facts {
   }
 
   public Facts requested(String id, Command command) {
-    return add(new Fact.CommandRequested(new CommandId(id), command));
+    return add(new Fact.CommandRequested(new CommandId(id), command, null, null));
   }
 
   public Facts completed(String id, Outcome outcome) {
@@ -143,7 +144,9 @@ public final class Facts {
 
   public Facts fault(
       String id, FaultKind kind, int node, FaultPhase phase, @Nullable Long remainingMs) {
-    return add(new Fact.FaultChanged(id, kind, List.of(NodeId.of(node)), phase, remainingMs, null));
+    return add(
+        new Fact.FaultChanged(
+            id, kind, List.of(NodeId.of(node)), phase, remainingMs, Phrase.EMPTY));
   }
 
   public Facts fault(
@@ -155,7 +158,8 @@ public final class Facts {
       @Nullable String evidence,
       String cause) {
     List<NodeId> targets = List.of(NodeId.of(node));
-    return add(new Fact.FaultChanged(id, kind, targets, phase, remainingMs, evidence), cause);
+    Phrase why = evidence == null ? Phrase.EMPTY : Phrase.verbatim(evidence);
+    return add(new Fact.FaultChanged(id, kind, targets, phase, remainingMs, why), cause);
   }
 
   public Facts load(int seconds, RequestCounts counts) {

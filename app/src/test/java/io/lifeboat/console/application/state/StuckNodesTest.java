@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
@@ -160,9 +161,11 @@ class StuckNodesTest {
     Facts facts =
         Facts.healthy(3)
             .requested("c1", new OperatorCommand.ClientRead("k", null))
-            .completed("c1", new Outcome.Ok("v (index 17)"))
+            .completed("c1", new Outcome.Ok(Explanation.READ_VALUE.of("v", 17)))
             .requested("c2", new OperatorCommand.LocalRead(N3, "k"))
-            .completed("c2", new Outcome.Ok("no value, as n3 has it; may be behind"));
+            .completed(
+                "c2",
+                new Outcome.Ok(Explanation.MAY_BE_BEHIND.of(Explanation.READ_NOTHING.of(), "n3")));
     assertThat(told(facts))
         .contains(
             "The result is “v” (index 17): read key “k”.",

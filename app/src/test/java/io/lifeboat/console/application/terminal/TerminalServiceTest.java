@@ -233,7 +233,7 @@ class TerminalServiceTest {
     NodeId wrong = NodeId.of(3);
     for (Command command :
         List.of(
-            new LogbookCommand.BeginDrill("since-yesterday", 7, drill),
+            new LogbookCommand.BeginDrill("since-yesterday", 7, drill, null),
             new NemesisCommand.ApplyWrongly(wrong, false, "k"),
             new OperatorCommand.ClientWrite("k", "123"),
             new OperatorCommand.CompareReplicas())) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.PropertyResourceBundle;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -44,12 +45,7 @@ class FileErrorTest {
   @EnumSource
   void hasTheSamePlaceholdersInBothLanguages(FileError error) {
     Object[] marks =
-        Phrase.PLACEHOLDER
-            .matcher(error.english())
-            .results()
-            .map(each -> "<" + each.group(1) + ">")
-            .sorted()
-            .toArray();
+        IntStream.range(0, error.arguments().size()).mapToObj(each -> "<" + each + ">").toArray();
     Phrase phrase = error.of(marks);
     assertThat(in(ENGLISH, phrase)).isEqualTo(phrase.toString());
     assertThat(

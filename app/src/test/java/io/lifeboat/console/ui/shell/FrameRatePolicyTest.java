@@ -65,7 +65,7 @@ class FrameRatePolicyTest {
   @Test
   void drawsRarelyUntilFirstNodeStarts() {
     Facts waiting = new Facts();
-    waiting.add(new Fact.ClusterStarting(List.of(NodeId.of(1)), 500, 100, false, 42));
+    waiting.add(new Fact.ClusterStarting(List.of(NodeId.of(1)), 500, 100, false, 42, null, null));
     waiting.add(new Fact.NodeStarting(NodeId.of(1)));
 
     assertThat(drawn(waiting.state(), 3)).isEqualTo(6);

@@ -433,7 +433,7 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
 
   @Override
   public void corruptNextPut(@Nullable String key, Consumer<StateCorruptor.Change> then) {
-    throw new UnsupportedOperationException(Explanation.ETCD_OWN_PROCESS.with());
+    throw new UnsupportedOperationException(Explanation.ETCD_OWN_PROCESS.of().toString());
   }
 
   @Override

@@ -90,6 +90,6 @@ record EtcdReplica(MemberMonitor monitor, ObservedKeys keys, EtcdApi api) implem
   }
 
   private static UnsupportedOperationException notOffered() {
-    return new UnsupportedOperationException(Explanation.ETCD_OWN_PROCESS.with());
+    return new UnsupportedOperationException(Explanation.ETCD_OWN_PROCESS.of().toString());
   }
 }

@@ -1,5 +1,11 @@
 package io.lifeboat.cluster.history.migration;
 
+import io.lifeboat.cluster.text.JsonMappers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import org.apache.commons.io.IOUtils;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -12,5 +18,20 @@ public final class Version1 {
   /** Changes a fact into what version 2 holds. A fact that is not well formed is left alone. */
   public static void upgrade(ObjectNode fact) {
     Version1Faults.upgrade(fact);
+    Version1Sentences.upgrade(fact);
+    if (fact.path("command") instanceof ObjectNode command
+        && command.path("do").asString("").equals("begin-drill")) {
+      Version1Drills.upgrade(command);
+    }
+  }
+
+  /** A table that is stored next to this class. */
+  static JsonNode read(String name) {
+    try {
+      return JsonMappers.tree(
+          IOUtils.toString(Version1.class.getResource(name), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

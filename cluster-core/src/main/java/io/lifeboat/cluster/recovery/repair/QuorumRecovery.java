@@ -128,7 +128,7 @@ public record QuorumRecovery(
     if (member.process() != null) {
       endFaults(id, member.node());
       processes.terminate(member, NodeStatus.KILLED);
-      context.publish(new Fact.NodeKilled(member.node()), id);
+      context.publish(new Fact.NodeKilled(member.node(), null), id);
       context.effects.recordChange(id, Explanation.DID_STOP, member.node());
     }
     member.beginOperation(Explanation.RECOVERING_QUORUM);

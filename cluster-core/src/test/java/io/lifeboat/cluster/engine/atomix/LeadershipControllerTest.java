@@ -66,7 +66,7 @@ class LeadershipControllerTest {
         .failsWithin(PATIENCE)
         .withThrowableThat()
         .withCauseInstanceOf(BehindLeaderException.class)
-        .withMessageContaining("n2 lacks 40 entries of n1");
+        .withMessageContaining("n2 is missing 40 log entries");
     assertThat(follower.report().role()).isEqualTo(Role.FOLLOWER);
   }
 

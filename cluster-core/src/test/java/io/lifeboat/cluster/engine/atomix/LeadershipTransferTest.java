@@ -62,7 +62,7 @@ class LeadershipTransferTest {
 
     assertThatThrownBy(handedOver::join)
         .hasCauseInstanceOf(BehindLeaderException.class)
-        .hasMessageContaining("n3 lacks 6 entries of n1, which leads on");
+        .hasMessageContaining("n3 is missing 6 log entries, so n1 remains the leader");
     assertThat(log.leads).isTrue();
     assertThat(transfer.areWritesPaused()).isFalse();
     log.matchIndex = 10;
@@ -101,15 +101,15 @@ class LeadershipTransferTest {
   void rejectsConcurrentTransferNonLeaderAndNonVoter() {
     log.matchIndex = 4;
     CompletableFuture<String> first = toN3();
-    assertThatThrownBy(toN3()::join).hasMessageContaining("hands over already");
+    assertThatThrownBy(toN3()::join).hasMessageContaining("is already transferring leadership");
     log.leads = false;
     log.passes(2);
-    assertThatThrownBy(first::join).hasMessageContaining("does not lead");
-    assertThatThrownBy(toN3()::join).hasMessageContaining("does not lead");
+    assertThatThrownBy(first::join).hasMessageContaining("is no longer the leader");
+    assertThatThrownBy(toN3()::join).hasMessageContaining("is not the leader");
     log.leads = true;
     assertThatThrownBy(
             transfer.transferTo(LEARNER, () -> CompletableFuture.completedFuture("never"))::join)
-        .hasMessageContaining("has no vote");
+        .hasMessageContaining("cannot vote");
   }
 
   private static final class FakeLog implements LeadershipTransfer.Log {

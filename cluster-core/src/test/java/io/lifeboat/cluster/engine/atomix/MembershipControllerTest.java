@@ -91,10 +91,10 @@ class MembershipControllerTest {
       NodeId leader = cluster.leader();
       List<NodeId> followers =
           Stream.of(1, 2, 3).map(NodeId::of).filter(node -> !node.equals(leader)).toList();
-      assertRefused(cluster.life(leader).removeMember(FOURTH), FOURTH + " is no member");
+      assertRefused(cluster.life(leader).removeMember(FOURTH), FOURTH + " is not a member");
       assertRefused(
           cluster.life(followers.getFirst()).removeMember(leader),
-          followers.getFirst() + " does not lead");
+          followers.getFirst() + " is not the leader");
       within20s(cluster.life(leader).removeMember(followers.getFirst()));
       cluster.bury(followers.getFirst());
       within20s(cluster.life(leader).removeMember(followers.getLast()));

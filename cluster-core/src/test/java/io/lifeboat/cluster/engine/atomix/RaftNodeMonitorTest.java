@@ -74,10 +74,10 @@ class RaftNodeMonitorTest {
       NodeId follower = other(cluster, first.node());
       assertThatThrownBy(() -> cluster.life(follower).stepDown().get(60, TimeUnit.SECONDS))
           .hasCauseInstanceOf(RefusedByNodeException.class)
-          .hasMessageContaining(follower + " does not lead");
+          .hasMessageContaining(follower + " is not the leader");
       assertThatThrownBy(() -> cluster.life(first.node()).startElection().get(60, TimeUnit.SECONDS))
           .hasCauseInstanceOf(RefusedByNodeException.class)
-          .hasMessageContaining("leads already");
+          .hasMessageContaining("is already the leader");
 
       cluster.life(first.node()).stepDown().get(60, TimeUnit.SECONDS);
       assertThat(cluster.facts())

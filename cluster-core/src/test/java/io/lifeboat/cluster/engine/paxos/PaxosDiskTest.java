@@ -218,7 +218,7 @@ class PaxosDiskTest {
     write(RECORDS);
     DamageFiles command = new DamageFiles(NODE, FileDamage.CORRUPT_SNAPSHOT, 0, 1, false);
     assertEquals(
-        Explanation.PAXOS_NO_SNAPSHOT.with(),
+        Explanation.PAXOS_NO_SNAPSHOT.of().toString(),
         assertThrows(IOException.class, () -> PaxosCorruptor.corrupt(directory, command, 0, 1))
             .getMessage());
   }

@@ -50,7 +50,7 @@ class Version1FaultsTest {
     Version1Faults.upgrade((ObjectNode) line.path("fact"));
 
     assertThat(FactJson.fromLine(line.toString()).fact())
-        .isEqualTo(new Fact.CommandRequested(new CommandId("c1"), expected));
+        .isEqualTo(new Fact.CommandRequested(new CommandId("c1"), expected, null, null));
   }
 
   @ParameterizedTest

@@ -283,7 +283,7 @@ class RestoreCoordinatorTest {
         };
     assertThat(replace(backup))
         .isEqualTo(
-            new Outcome.Fail(FailReason.WRONG_STATE, Explanation.WRITTEN_DURING_RESTORE.with()));
+            new Outcome.Fail(FailReason.WRONG_STATE, Explanation.WRITTEN_DURING_RESTORE.of()));
     assertThat(safety.saved).isNull();
     assertNotRestored();
   }
@@ -339,7 +339,7 @@ class RestoreCoordinatorTest {
   @Test
   void rejectsNonEmptyClusterWhenEmptyIsRequired() throws Exception {
     assertThat(restoration.restore(backUpAndChange(), null, facts::add))
-        .isEqualTo(new Outcome.Fail(FailReason.WRONG_STATE, Explanation.NOT_EMPTY.with(3)));
+        .isEqualTo(new Outcome.Fail(FailReason.WRONG_STATE, Explanation.NOT_EMPTY.of(3)));
     assertNotRestored();
   }
 

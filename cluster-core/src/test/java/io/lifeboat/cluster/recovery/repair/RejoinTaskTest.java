@@ -16,7 +16,7 @@ class RejoinTaskTest {
 
   private final Queue<Runnable> planned = new ArrayDeque<>();
   private Outcome answer =
-      new Outcome.Fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_ADD.with(N3));
+      new Outcome.Fail(FailReason.NO_LEADER, Explanation.NO_LEADER_TO_ADD.of(N3));
   private boolean missing = true;
   private boolean votes;
   private final RejoinTask rejoining =
@@ -34,7 +34,7 @@ class RejoinTaskTest {
       assertThat(rebuild).isNotDone();
       planned.remove().run();
     }
-    assertThat(rebuild.resultNow().detail()).endsWith("; Lifeboat keeps trying to add n3 again");
+    assertThat(rebuild.resultNow().detail()).endsWith("; Lifeboat will keep trying to add n3 back");
 
     planned.remove().run();
     answer = Outcome.Ok.PLAIN;

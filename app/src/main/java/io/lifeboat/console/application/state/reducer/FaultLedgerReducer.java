@@ -49,7 +49,7 @@ final class FaultLedgerReducer {
         f.phase(),
         was == null ? at : was.sinceMicros(),
         remaining == null ? null : (Long) (at + remaining * MICROS_PER_MS),
-        f.evidence() != null ? f.explanation() : was == null ? null : was.evidence(),
+        !f.explanation().isEmpty() ? f.explanation() : was == null ? null : was.evidence(),
         was == null ? cause : was.cause());
   }
 

@@ -23,7 +23,7 @@ final class NodeLifecycleReducer {
 
   static void onClusterStarting(StateBuilder builder, Fact.ClusterStarting f) {
     if (f.consensus() == Algorithm.RAFT) {
-      // Recordings from before this switch existed do not report it.
+      // Raft asks before it stands, until a fact says otherwise.
       builder.switchesOn = Set.of(SwitchName.PRE_VOTE);
     }
     builder.run =

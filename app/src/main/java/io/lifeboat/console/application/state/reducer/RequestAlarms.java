@@ -53,7 +53,7 @@ final class RequestAlarms {
 
   /**
    * Judges the requests that were due two to four seconds ago, unless all later ones are fine.
-   * Older recordings keep the alarms that their operators saw.
+   * Without due times, no request can be judged.
    */
   static @Nullable FailingRequests extract(ConsoleState state) {
     if (!state.client().account().knowsDueTimes()) {

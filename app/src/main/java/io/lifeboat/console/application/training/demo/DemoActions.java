@@ -224,12 +224,18 @@ final class DemoActions {
     feed(
         executor,
         new Fact.ClusterStarting(
-            nodes, state.electionTimeoutMs(), state.heartbeatMs(), state.flushOnCommit(), seed));
+            nodes,
+            state.electionTimeoutMs(),
+            state.heartbeatMs(),
+            state.flushOnCommit(),
+            seed,
+            null,
+            null));
     for (ObservedNode node : state.nodes()) {
       switch (node.status()) {
         case RUNNING -> feed(executor, new Fact.NodeStarted(node.node(), 0, 0));
         case FROZEN -> feed(executor, new Fact.NodeFrozen(node.node()));
-        case KILLED -> feed(executor, new Fact.NodeKilled(node.node()));
+        case KILLED -> feed(executor, new Fact.NodeKilled(node.node(), null));
         case STOPPED -> feed(executor, new Fact.NodeStopped(node.node()));
         case QUARANTINED -> feed(executor, new Fact.NodeQuarantined(node.node(), Phrase.EMPTY));
         case NEW, STARTING, REMOVED -> {}
@@ -239,7 +245,7 @@ final class DemoActions {
       feed(
           executor,
           new Fact.FaultChanged(
-              fault.id(), fault.kind(), fault.targets(), fault.phase(), null, null, Phrase.EMPTY));
+              fault.id(), fault.kind(), fault.targets(), fault.phase(), null, Phrase.EMPTY));
     }
     NodeId leader = state.service().leader();
     if (leader != null) {

@@ -179,8 +179,9 @@ class ReplayCostTest {
             null,
             new Fact.CommandRequested(
                 new CommandId("c900"),
-                new LogbookCommand.BeginDrill(drill.id(), 1, drill.text()),
-                Actor.INSTRUCTOR));
+                new LogbookCommand.BeginDrill(drill.id(), 1, drill.text(), null),
+                Actor.INSTRUCTOR,
+                null));
     lines.add(ready + 1, FactJson.toLine(begins));
     return Files.write(folder.resolve("with-drill.lifeboat"), lines);
   }

@@ -20,6 +20,7 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.Golden;
 import io.lifeboat.console.application.recording.SideNotes;
 import io.lifeboat.console.application.recording.SideNotes.SideNote;
@@ -81,14 +82,14 @@ class RunReportTest {
         .requested("c3", new LogbookCommand.WriteNote("handed over to the day shift", true))
         .add(
             new Fact.RepairChanged(
-                NodeId.of(3), RepairKind.REBUILD, RepairPhase.STARTED, "", 7_000_000L))
+                NodeId.of(3), RepairKind.REBUILD, RepairPhase.STARTED, Phrase.EMPTY, 7_000_000L))
         .pause(1_234)
         .add(
             new Fact.RepairChanged(
                 NodeId.of(3),
                 RepairKind.REBUILD,
                 RepairPhase.COMPLETED,
-                "joined anew",
+                Phrase.verbatim("joined anew"),
                 7_000_000L));
   }
 

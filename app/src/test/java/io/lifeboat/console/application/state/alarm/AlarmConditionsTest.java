@@ -120,7 +120,7 @@ class AlarmConditionsTest {
   @Test
   void onDelayForLateMemberStartsAtFirstLeader() {
     Facts facts = new Facts();
-    facts.add(new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1));
+    facts.add(new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1, null, null));
     for (NodeId node : List.of(N1, N2)) {
       facts.add(new Fact.NodeStarting(node));
       facts.add(new Fact.NodeStarted(node, 0, 0));
@@ -535,16 +535,21 @@ class AlarmConditionsTest {
     int before = facts.fold().state().alarms().unacknowledgedCount();
     facts.add(
         new Fact.CommandRequested(
-            new CommandId("c1"), new AlarmAction.Acknowledge(alarm).toLogbookCommand()));
+            new CommandId("c1"),
+            new AlarmAction.Acknowledge(alarm).toLogbookCommand(),
+            null,
+            null));
     assertThat(facts.fold().state().alarms().unacknowledgedCount()).isEqualTo(before - 1);
     facts.add(
         new Fact.CommandRequested(
             new CommandId("c2"),
-            new AlarmAction.Shelve(alarm, ShelvingPeriod.FIVE_MINUTES).toLogbookCommand()));
+            new AlarmAction.Shelve(alarm, ShelvingPeriod.FIVE_MINUTES).toLogbookCommand(),
+            null,
+            null));
     assertThat(ids(facts.fold().state().alarms().shelved())).contains(alarm.id());
     facts.add(
         new Fact.CommandRequested(
-            new CommandId("c3"), new AlarmAction.AcknowledgeAll().toLogbookCommand()));
+            new CommandId("c3"), new AlarmAction.AcknowledgeAll().toLogbookCommand(), null, null));
     assertThat(facts.fold().state().alarms().unacknowledgedCount()).isZero();
   }
 
@@ -592,7 +597,7 @@ class AlarmConditionsTest {
     facts.add(new Fact.DiskLatency(N2, false, 1));
     assertThat(holding(facts, 1_500)).containsExactly("slow-disk/n3");
 
-    facts.add(new Fact.NodeKilled(N3));
+    facts.add(new Fact.NodeKilled(N3, null));
     assertThat(holding(facts, 1_500)).isEmpty();
   }
 
@@ -602,7 +607,7 @@ class AlarmConditionsTest {
         new Finding(FilePart.JOURNAL, FindingKind.EMPTY_DISK, "n3-1.log", 1L, 0, 0, null, null, 0);
     Facts facts =
         Facts.healthy(5)
-            .add(new Fact.NodeKilled(N3))
+            .add(new Fact.NodeKilled(N3, null))
             .add(new Fact.DamageFound(N3, ScanOccasion.BEFORE_START, List.of(empty), 1))
             .add(new Fact.NodeQuarantined(N3, Explanation.EMPTY_DISK.of()));
 

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
@@ -130,7 +131,10 @@ class CausesAndAlarmsTest {
     DAMAGED_FILES("The files of a node are damaged", "n3 is quarantined") {
       @Override
       Facts happen() {
-        return Facts.healthy(3).pause(5_000).killed(3).add(new Fact.NodeQuarantined(N3, "damage"));
+        return Facts.healthy(3)
+            .pause(5_000)
+            .killed(3)
+            .add(new Fact.NodeQuarantined(N3, Phrase.verbatim("damage")));
       }
     };
 
@@ -372,7 +376,7 @@ class CausesAndAlarmsTest {
     killAndRestart(facts, 6);
     facts.add(
         new Fact.CommandRequested(
-            new CommandId("c1"), new ActOnAlarm("node-down/n5", AlarmAct.DISMISS, 0)));
+            new CommandId("c1"), new ActOnAlarm("node-down/n5", AlarmAct.DISMISS, 0), null, null));
     killAndRestart(facts, 6);
     ConsoleState state = after(facts, 0).state();
     assertThat(state.alarms().recent()).as("raised").isEqualTo(12);

@@ -53,7 +53,7 @@ class DegradationAlarmsTest {
     Facts facts = calm();
     for (int i = 0; i < 40; i++) {
       facts.pause(249).add(Degradations.figures(40, 4));
-      facts.add(new Fact.HealthMeasured(Degradations.health(true, 12)));
+      facts.add(new Fact.HealthMeasured(Degradations.health(true, 12), null));
     }
     assertThat(raised(facts, 60_000)).isEmpty();
   }

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.Served;
 import java.util.List;
@@ -28,8 +29,8 @@ class RemovedNodeAlarmsTest {
     Finding corrupt =
         new Finding(FilePart.JOURNAL, FindingKind.CORRUPT_RECORD, "1.log", null, 0, 0, "1", "2", 0);
     return Stream.of(
-        new Fact.NodeKilled(N3),
-        new Fact.NodeQuarantined(N3, "damaged"),
+        new Fact.NodeKilled(N3, null),
+        new Fact.NodeQuarantined(N3, Phrase.verbatim("damaged")),
         new Fact.DiskSpace(N3, "/data", 0, 1_000),
         new Fact.DiskLatency(N3, true, 900),
         new Fact.DamageFound(N3, ScanOccasion.ON_DEMAND, List.of(corrupt), 1),
@@ -37,7 +38,7 @@ class RemovedNodeAlarmsTest {
             5,
             List.of(new DigestGroup("aa", OTHERS), new DigestGroup("bb", List.of(N3))),
             List.of(N3)),
-        new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.FAILED, "", null),
+        new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.FAILED, Phrase.EMPTY, null),
         new Fact.LinkCut(N3, NodeId.of(1)));
   }
 

@@ -129,7 +129,7 @@ class ServiceHistoryTest {
   @Test
   void alarmBeforeDrillIsNoPage() {
     Facts facts = Facts.healthy(3).killed(1).killed(2).pause(5_000).levels(3, 1, 1, 6).pause(1_000);
-    facts.requested("c1", new LogbookCommand.BeginDrill("a-drill", 1, "{}"));
+    facts.requested("c1", new LogbookCommand.BeginDrill("a-drill", 1, "{}", null));
     ConsoleReducer trainee = ConsoleReducer.ofTrainee();
     for (FactRecord record : facts.records()) {
       trainee = trainee.next(record);

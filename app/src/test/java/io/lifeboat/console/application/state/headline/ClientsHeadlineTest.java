@@ -150,7 +150,7 @@ class ClientsHeadlineTest {
                     each.kind(), each.priority(), Treatment.QUEUED, TreatmentCause.LOADING))
             .toList();
     Facts started =
-        Facts.healthy(3).add(new Fact.TreatmentsChanged(held, Degradations.health(true, 0)));
+        Facts.healthy(3).add(new Fact.TreatmentsChanged(held, Degradations.health(true, 0), null));
 
     assertThat(said(started))
         .startsWith("Requests wait: the switches or the policy are still being loaded.");

@@ -30,6 +30,7 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.QuorumForecast;
 import io.lifeboat.console.application.healing.PlanStep;
 import io.lifeboat.console.application.healing.RecoveryPlan;
@@ -68,7 +69,7 @@ class HeadlineTest {
         .pause(5_000)
         .requested("c1", new KillNode(NodeId.of(1), 0))
         .fault("f1", FaultKind.KILL, 1, FaultPhase.INJECTING, null)
-        .add(new Fact.NodeKilled(NodeId.of(1)), "c1")
+        .add(new Fact.NodeKilled(NodeId.of(1), null), "c1")
         .fault("f1", FaultKind.KILL, 1, FaultPhase.RUNNING, null);
   }
 
@@ -152,7 +153,7 @@ class HeadlineTest {
     Facts facts =
         leaderKilled()
             .pause(5_000)
-            .add(new Fact.QuorumRecovered(N2, 5, List.of(NodeId.of(1)), 3, "old"), "c9")
+            .add(new Fact.QuorumRecovered(N2, 5, List.of(NodeId.of(1)), 3, "old", null), "c9")
             .add(new Fact.NodeStarted(N2, 1, 5), "c9")
             .ready(2, 2);
 
@@ -172,7 +173,7 @@ class HeadlineTest {
 
   @Test
   void failoverThatEndsInALossyRecoveryAdmitsTheLoss() {
-    Fact recovered = new Fact.QuorumRecovered(N2, 5, List.of(NodeId.of(1)), 3, "old");
+    Fact recovered = new Fact.QuorumRecovered(N2, 5, List.of(NodeId.of(1)), 3, "old", null);
     Facts facts =
         leaderKilled().add(recovered).ready(2, 2).add(new Fact.FirstWriteAcknowledged(N2, 2));
 
@@ -206,7 +207,9 @@ class HeadlineTest {
   void nodeThatStartsDuringItsRepairIsNotBackUp() {
     Facts facts =
         Facts.healthy(5)
-            .add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "", null))
+            .add(
+                new Fact.RepairChanged(
+                    N2, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.EMPTY, null))
             .add(new Fact.NodeStopped(N2))
             .add(new Fact.NodeStarting(N2))
             .add(new Fact.NodeStarted(N2, 1, 10));
@@ -282,7 +285,8 @@ class HeadlineTest {
     assertThat(nextCommand(damaged.fold().state())).isEqualTo(new RebuildNode(N2));
 
     damaged.add(
-        new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "rebuilt", null));
+        new Fact.RepairChanged(
+            N2, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.verbatim("rebuilt"), null));
     assertThat(damaged.fold().state().ledger().damage()).isEmpty();
     assertThat(said(damaged))
         .as("the finding stands")
@@ -312,7 +316,9 @@ class HeadlineTest {
     Facts facts =
         Facts.healthy(5)
             .pause(5_000)
-            .add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null))
+            .add(
+                new Fact.RepairChanged(
+                    N2, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.EMPTY, null))
             .pause(1_000)
             .add(new Fact.ServiceUnavailable(5_500_000));
     assertThat(said(facts)).isEqualTo("Clients are not served. n1 leads. 5 of 5 nodes up.");
@@ -369,7 +375,8 @@ class HeadlineTest {
 
   @Test
   void traineeGetsNoSuggestedAction() {
-    Facts facts = Facts.healthy(3).pause(5_000).add(new Fact.NodeQuarantined(N2, "damage"));
+    Facts facts =
+        Facts.healthy(3).pause(5_000).add(new Fact.NodeQuarantined(N2, Phrase.verbatim("damage")));
     facts.add(
         new Fact.DamageFound(
             N2,
@@ -399,7 +406,8 @@ class HeadlineTest {
   void recoveringPaxosNodeDoesNotCountTowardsQuorum() {
     List<NodeId> nodes = List.of(NodeId.of(1), N2, NodeId.of(3));
     Facts facts =
-        new Facts().add(new Fact.ClusterStarting(nodes, 500, 100, false, 42, Algorithm.PAXOS));
+        new Facts()
+            .add(new Fact.ClusterStarting(nodes, 500, 100, false, 42, Algorithm.PAXOS, null));
     nodes.forEach(node -> facts.add(new Fact.NodeStarted(node, 0, 0)));
     facts.ready(1, 11);
     assertThat(facts.state().service().margin()).isOne();

@@ -32,7 +32,10 @@ class TrafficHeadlineTest {
             0,
             32,
             0,
-            10);
+            10,
+            null,
+            null,
+            null);
     Facts facts = Facts.healthy(3);
     List.of(earlier).forEach(facts::add);
     ConsoleState state =

@@ -3,9 +3,12 @@ package io.lifeboat.console.application.state.narration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Explanation;
-import io.lifeboat.cluster.command.LegacySentences;
 import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.history.PhraseJson;
+import io.lifeboat.cluster.history.migration.Version1;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.text.Template.Argument;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Phrases;
@@ -14,17 +17,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class ExplanationsTest {
-  private static String in(Language language, String text) {
-    return Messages.strict(language)
-        .format((Text) Phrases.toText(LegacySentences.orParse(null, text)));
+  private static String in(Language language, Phrase phrase) {
+    return Messages.strict(language).format((Text) Phrases.toText(phrase));
   }
 
   @ParameterizedTest
   @EnumSource
   void everyExplanationHasEnglishAndChineseText(Explanation explanation) {
-    String text = explanation.with(explanation.sampleArguments());
+    Phrase text =
+        explanation.of(
+            explanation.arguments().stream()
+                .map(type -> type == Argument.TEXT ? "n1" : 2)
+                .toArray());
     assertThat(in(Language.ENGLISH, text)).isNotBlank().doesNotContain("{");
     if (explanation != Explanation.READ_VALUE) {
       assertThat(in(Language.CHINESE, text)).containsPattern("\\p{IsHan}").doesNotContain("{");
@@ -44,15 +51,19 @@ class ExplanationsTest {
           another change is under way: adding n4 | 另一处变更正在进行：加入 n4
           a record is damaged (n1-1.log, index 5); its files were left as they are | 一条记录已损坏（n1-1.log，索引 5）；文件原样保留
           """)
-  void translatesClusterMessagesIntoChinese(String text, String expected) {
-    assertThat(in(Language.CHINESE, text)).isEqualTo(expected);
+  void translatesRecordedSentencesIntoChinese(String sentence, String expected) {
+    ObjectNode fact =
+        JsonMappers.ONE_LINE.createObjectNode().put("kind", "node-died").put("reason", sentence);
+    Version1.upgrade(fact);
+    assertThat(in(Language.CHINESE, PhraseJson.read(fact.get("explanation").toString())))
+        .isEqualTo(expected);
   }
 
   @Test
   void leavesErrorsAndUserTextUntranslated() {
     assertThat(Phrases.toText(Phrase.verbatim("No space left on device")))
         .isEqualTo("No space left on device");
-    String read = new ReadAnswer("n1 is not running", 4, null).toPhrase().toString();
+    Phrase read = new ReadAnswer("n1 is not running", 4, null).toPhrase();
     assertThat(in(Language.CHINESE, read)).isEqualTo("n1 is not running（索引 4）");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -33,6 +34,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Evidence;
@@ -185,11 +187,11 @@ class NarrationHistoryTest {
 
     private Fact fact() {
       return switch (random.nextInt(43)) {
-        case 0 -> new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 42);
+        case 0 -> new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 42, null, null);
         case 1 -> new Fact.NodeStarting(node());
         case 2 -> new Fact.NodeStarted(node(), term(), 5);
-        case 3 -> new Fact.NodeStartRefused(node(), "no answer in 5 s");
-        case 4 -> new Fact.NodeKilled(node());
+        case 3 -> new Fact.NodeStartRefused(node(), Explanation.NO_ANSWER_IN_SECONDS.of(5));
+        case 4 -> new Fact.NodeKilled(node(), null);
         case 5 -> new Fact.NodeFrozen(node());
         case 6 -> new Fact.NodeUnfrozen(node());
         case 7 -> new Fact.NodeStopped(node());
@@ -210,7 +212,7 @@ class NarrationHistoryTest {
         case 23 -> new Fact.MessageActedOn(message(), any(MessageAction.values()));
         case 24 -> new Fact.VoteRefused(node(), node(), term(), node());
         case 25 -> new Fact.ConfigurationChanged(node(), random.nextInt(4), term(), members());
-        case 26 -> new Fact.CommandRequested(id(), command());
+        case 26 -> new Fact.CommandRequested(id(), command(), null, null);
         case 27 -> new Fact.CommandCompleted(id(), outcome());
         case 28 -> fault();
         case 29 -> new Fact.LeaderHeard(node(), node(), term(), atMicros);
@@ -228,7 +230,8 @@ class NarrationHistoryTest {
                 random.nextBoolean() ? "drill" : null,
                 random.nextBoolean() ? random.nextLong(100_000) : null);
         case 36, 37 ->
-            new Fact.TreatmentsChanged(Degradations.table(any(ServiceLevel.values())), health());
+            new Fact.TreatmentsChanged(
+                Degradations.table(any(ServiceLevel.values())), health(), null);
         case 38 -> new Fact.BreakerChanged(Degradations.breaker(any(BreakerState.values())));
         case 39 ->
             new Fact.PolicyActivated(
@@ -344,8 +347,11 @@ class NarrationHistoryTest {
     private Outcome outcome() {
       return switch (random.nextInt(3)) {
         case 0 -> Outcome.Ok.PLAIN;
-        case 1 -> new Outcome.Fail(any(FailReason.values()), "n1 is not running");
-        default -> new Outcome.Info("3 messages lost, 1 held");
+        case 1 -> new Outcome.Fail(any(FailReason.values()), Explanation.NOT_RUNNING.of("n1"));
+        default ->
+            new Outcome.Info(
+                Explanation.MESSAGES_DISTURBED.of(
+                    List.of(Explanation.COUNT_LOST.of(3), Explanation.COUNT_HELD.of(1))));
       };
     }
 
@@ -356,7 +362,7 @@ class NarrationHistoryTest {
           List.of(node()),
           any(FaultPhase.values()),
           random.nextBoolean() ? 1_000L : null,
-          random.nextBoolean() ? "12 messages lost on n1→n2" : null);
+          random.nextBoolean() ? Explanation.COUNT_LOST.of(12) : Phrase.EMPTY);
     }
   }
 }

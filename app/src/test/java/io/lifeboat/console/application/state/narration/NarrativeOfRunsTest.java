@@ -118,7 +118,7 @@ class NarrativeOfRunsTest {
     heardFromLeader(facts, 1, 1, 5);
     facts
         .fault("f1", FaultKind.KILL, 1, FaultPhase.INJECTING, 5_000L, null, "c1")
-        .add(new Fact.NodeKilled(N1), "c1")
+        .add(new Fact.NodeKilled(N1, null), "c1")
         .fault("f1", FaultKind.KILL, 1, FaultPhase.RUNNING, 5_000L, null, "c1")
         .completed("c1", Outcome.Ok.PLAIN)
         .pause(250)

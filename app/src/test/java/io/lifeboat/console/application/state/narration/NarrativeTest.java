@@ -33,6 +33,7 @@ import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.TroubleSign;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.History;
 import io.lifeboat.console.application.Golden;
 import io.lifeboat.console.application.Released;
@@ -79,7 +80,7 @@ class NarrativeTest {
         .pause(3_000)
         .requested("c1", new NemesisCommand.KillNode(N1, 5_000))
         .fault("f1", FaultKind.KILL, 1, FaultPhase.INJECTING, null)
-        .add(new Fact.NodeKilled(N1), "c1")
+        .add(new Fact.NodeKilled(N1, null), "c1")
         .fault("f1", FaultKind.KILL, 1, FaultPhase.RUNNING, 5_000L)
         .completed("c1", Outcome.Ok.PLAIN)
         .pause(480)
@@ -108,8 +109,8 @@ class NarrativeTest {
         .killed(1)
         .killed(3)
         .requested("c1", new OperatorCommand.RecoverQuorum(N2))
-        .add(new Fact.NodeKilled(N2), "c1")
-        .add(new Fact.QuorumRecovered(N2, 40, List.of(N1, N3), 7, "before-recovery-1"), "c1")
+        .add(new Fact.NodeKilled(N2, null), "c1")
+        .add(new Fact.QuorumRecovered(N2, 40, List.of(N1, N3), 7, "before-recovery-1", null), "c1")
         .add(new Fact.NodeRemoved(N1), "c1")
         .add(new Fact.NodeRemoved(N3), "c1");
   }
@@ -169,11 +170,11 @@ class NarrativeTest {
         .requested("c1", new OperatorCommand.TransferLeadership(N2))
         .asks(1, 2, MessageKind.TRANSFER, 1)
         .add(new Fact.SteppedDown(N1, 1))
-        .completed("c1", new Outcome.Info("no answer in 5 s"))
+        .completed("c1", new Outcome.Info(Explanation.NO_ANSWER_IN_SECONDS.of(5)))
         .requested("c2", new OperatorCommand.StopNode(N2))
-        .completed("c2", new Outcome.Fail(FailReason.WRONG_STATE, "n2 is not running"))
+        .completed("c2", new Outcome.Fail(FailReason.WRONG_STATE, Explanation.NOT_RUNNING.of("n2")))
         .add(new Fact.NodeStopped(N2), "c3")
-        .add(new Fact.NodeStartRefused(N2, "a checksum in the log does not match"))
+        .add(new Fact.NodeStartRefused(N2, Phrase.verbatim("a checksum in the log does not match")))
         .requested("c4", new NemesisCommand.FreezeNode(N3, 0))
         .add(new Fact.NodeFrozen(N3))
         .fault("f2", FaultKind.FREEZE, 3, FaultPhase.RUNNING, null)
@@ -191,7 +192,7 @@ class NarrativeTest {
         .requested("c9", new OperatorCommand.StartNode(N3))
         .requested("c10", new OperatorCommand.CompactLog(N1))
         .add(new Fact.LogCompacted(N1, 4_097, 4_100))
-        .add(new Fact.NodeDied(N3, Explanation.EXIT_BY_SIGNAL.with(9)))
+        .add(new Fact.NodeDied(N3, Explanation.EXIT_BY_SIGNAL.of(9)))
         .add(new Fact.BallotOvertaken(N1, 21, N2, 22))
         .add(new Fact.SlotsTakenOver(N2, 22, 3, 1, 1, List.of(), new SlotRow(N2, 7, "DNa")))
         .add(new Fact.ConnectionRefused(N1, N2, RefusalReason.EXPIRED))

@@ -36,7 +36,7 @@ class AlarmDataExtractorTest {
   void ignoresStoppedNodesWhileSavingCheckpoint() {
     Facts stopped =
         Facts.healthy(3)
-            .add(new Fact.CommandRequested(new CommandId("h1"), new Housekeeping(true)))
+            .add(new Fact.CommandRequested(new CommandId("h1"), new Housekeeping(true), null, null))
             .add(new Fact.NodeStopped(NodeId.of(1)))
             .add(new Fact.NodeStopped(NodeId.of(2)));
     AlarmContext resting = AlarmDataExtractor.situation(stopped.state());
@@ -47,7 +47,9 @@ class AlarmDataExtractorTest {
     AlarmContext after =
         AlarmDataExtractor.situation(
             stopped
-                .add(new Fact.CommandRequested(new CommandId("h2"), new Housekeeping(false)))
+                .add(
+                    new Fact.CommandRequested(
+                        new CommandId("h2"), new Housekeeping(false), null, null))
                 .state());
     assertThat(after.service().isLed()).isFalse();
     assertThat(after.voters().margin()).isNegative();

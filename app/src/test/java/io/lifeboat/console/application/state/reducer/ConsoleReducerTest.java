@@ -18,6 +18,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ClientRates;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -307,9 +308,10 @@ class ConsoleReducerTest {
         Facts.healthy(3)
             .requested("c1", new OperatorCommand.StopNode(N2))
             .requested("c2", new OperatorCommand.StartNode(N2))
-            .completed("c1", new Outcome.Fail(FailReason.ENGINE, "no"));
+            .completed("c1", new Outcome.Fail(FailReason.ENGINE, Phrase.verbatim("no")));
     List<LoggedCommand> commands = facts.state().commands();
-    assertThat(commands.get(0).outcome()).isEqualTo(new Outcome.Fail(FailReason.ENGINE, "no"));
+    assertThat(commands.get(0).outcome())
+        .isEqualTo(new Outcome.Fail(FailReason.ENGINE, Phrase.verbatim("no")));
     assertThat(commands.get(1).outcome()).isNull();
   }
 
@@ -358,7 +360,10 @@ class ConsoleReducerTest {
 
   @Test
   void reportsWhyNodeFailedToStart() {
-    Facts facts = Facts.healthy(3).killed(2).add(new Fact.NodeStartRefused(N2, "bad checksum"));
+    Facts facts =
+        Facts.healthy(3)
+            .killed(2)
+            .add(new Fact.NodeStartRefused(N2, Phrase.verbatim("bad checksum")));
     assertThat(node(facts, 2).status()).isEqualTo(NodeStatus.STOPPED);
     assertThat(node(facts, 2).statusReason()).hasToString("bad checksum");
     facts.add(new Fact.NodeStarting(N2));
@@ -368,7 +373,9 @@ class ConsoleReducerTest {
   @Test
   void nodeThatExitsIsStoppedWithItsReason() {
     Facts facts =
-        Facts.healthy(3).add(new Fact.NodeKilled(N2, true)).add(new Fact.NodeDied(N2, "panic"));
+        Facts.healthy(3)
+            .add(new Fact.NodeKilled(N2, true))
+            .add(new Fact.NodeDied(N2, Phrase.verbatim("panic")));
     assertThat(node(facts, 2).status()).isEqualTo(NodeStatus.STOPPED);
     assertThat(node(facts, 2).statusReason()).hasToString("panic");
     assertThat(facts.state().events())
@@ -455,7 +462,7 @@ class ConsoleReducerTest {
     ConsoleState before = reducer.state();
     int occurrences = before.events().size();
     ConsoleReducer after =
-        reducer.next(new FactRecord(99, 99_000, "n1", null, new Fact.NodeKilled(N1)));
+        reducer.next(new FactRecord(99, 99_000, "n1", null, new Fact.NodeKilled(N1, null)));
     assertThat(before.events()).hasSize(occurrences);
     assertThat(before.service().leader()).isEqualTo(N1);
     assertThat(after.state().service().leader()).isNull();

@@ -58,7 +58,8 @@ class ConsoleStoreTest {
     try (ConsoleStore store = ConsoleStore.of(cluster)) {
       Fact broken = new Fact.Traffic(0, List.of());
       cluster.tell(Facts.healthy(3).records());
-      cluster.tell(List.of(new FactRecord(99, 0, "test", null, new Fact.NodeKilled(nobody()))));
+      cluster.tell(
+          List.of(new FactRecord(99, 0, "test", null, new Fact.NodeKilled(nobody(), null))));
       cluster.tell(List.of(new FactRecord(100, 0, "test", null, broken)));
       await().atMost(LIMIT).until(() -> store.latest().lastSequence() == 100);
       assertThat(store.latest().events().getLast().severity())

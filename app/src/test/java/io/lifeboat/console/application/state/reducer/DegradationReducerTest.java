@@ -135,7 +135,8 @@ class DegradationReducerTest {
     Facts facts =
         Facts.healthy(3)
             .add(table(ServiceLevel.NORMAL))
-            .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.REDUCED), health));
+            .add(
+                new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.REDUCED), health, null));
 
     assertThat(Messages.strict(Language.ENGLISH).format(facts.state().events().getLast().title()))
         .isEqualTo(
@@ -148,10 +149,10 @@ class DegradationReducerTest {
     Facts facts = Facts.healthy(3);
     facts.add(
         new Fact.TreatmentsChanged(
-            Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 12)));
+            Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 12), null));
     facts.add(
         new Fact.TreatmentsChanged(
-            Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 14)));
+            Degradations.table(ServiceLevel.READ_ONLY), Degradations.health(false, 14), null));
     List<TraceEntry> trace = of(facts).trace();
     assertThat(trace).hasSize(2);
     assertThat(trace.getFirst().isFirst()).isTrue();
@@ -179,7 +180,7 @@ class DegradationReducerTest {
     Facts facts =
         Facts.healthy(3)
             .add(table(ServiceLevel.NORMAL))
-            .add(new Fact.TreatmentsChanged(forced, health))
+            .add(new Fact.TreatmentsChanged(forced, health, null))
             .add(table(ServiceLevel.NORMAL))
             .add(
                 new Fact.TreatmentsChanged(
@@ -222,8 +223,9 @@ class DegradationReducerTest {
       facts.add(
           new Fact.TreatmentsChanged(
               Degradations.table(i % 2 == 0 ? ServiceLevel.NORMAL : ServiceLevel.REDUCED),
-              Degradations.health(true, 12)));
-      facts.add(new Fact.HealthMeasured(Degradations.health(true, i)));
+              Degradations.health(true, 12),
+              null));
+      facts.add(new Fact.HealthMeasured(Degradations.health(true, i), null));
       facts.add(Degradations.figures(5, 0));
     }
     assertThat(of(facts).trace()).hasSize(100);
@@ -294,7 +296,8 @@ class DegradationReducerTest {
   }
 
   private static Fact table(ServiceLevel level) {
-    return new Fact.TreatmentsChanged(Degradations.table(level), Degradations.health(true, 12));
+    return new Fact.TreatmentsChanged(
+        Degradations.table(level), Degradations.health(true, 12), null);
   }
 
   private static List<String> changes(Facts facts) {

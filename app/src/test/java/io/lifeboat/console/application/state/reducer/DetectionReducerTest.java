@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.quorum.Integrity;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageRun;
 import io.lifeboat.console.application.state.DetectionState;
@@ -153,7 +154,8 @@ class DetectionReducerTest {
   }
 
   private static Fact rebuild(RepairPhase phase) {
-    return new Fact.RepairChanged(N3, RepairKind.REBUILD, phase, "no leader", null);
+    return new Fact.RepairChanged(
+        N3, RepairKind.REBUILD, phase, Phrase.verbatim("no leader"), null);
   }
 
   private static boolean isOutstanding(Facts facts) {

@@ -23,10 +23,10 @@ class FactInboxTest {
   @Test
   void coalescesLevelsByKindAndSubjectWhenFull() throws InterruptedException {
     FactInbox inbox = new FactInbox(1, 10);
-    offer(inbox, 1, new Fact.NodeKilled(N1));
+    offer(inbox, 1, new Fact.NodeKilled(N1, null));
     offer(inbox, 2, levels(N1, 5));
     offer(inbox, 3, levels(N2, 5));
-    offer(inbox, 4, new Fact.NodeKilled(N2));
+    offer(inbox, 4, new Fact.NodeKilled(N2, null));
     offer(inbox, 5, levels(N1, 7));
     offer(inbox, 6, new Fact.ReplicaDigest(N1, 7, "a"));
     assertThat(sequences(inbox))
@@ -51,7 +51,7 @@ class FactInboxTest {
   void countsDroppedFacts() throws InterruptedException {
     FactInbox inbox = new FactInbox(1, 2);
     for (int i = 1; i <= 5; i++) {
-      offer(inbox, i, new Fact.NodeKilled(N1));
+      offer(inbox, i, new Fact.NodeKilled(N1, null));
     }
     FactInbox.Batch batch = inbox.take(Long.MAX_VALUE);
     assertThat(batch).isNotNull();
@@ -62,9 +62,9 @@ class FactInboxTest {
   @Test
   void drainsQueuedFactsAfterClose() throws InterruptedException {
     FactInbox inbox = new FactInbox(10, 20);
-    offer(inbox, 1, new Fact.NodeKilled(N1));
+    offer(inbox, 1, new Fact.NodeKilled(N1, null));
     inbox.close();
-    offer(inbox, 2, new Fact.NodeKilled(N1));
+    offer(inbox, 2, new Fact.NodeKilled(N1, null));
     assertThat(sequences(inbox)).containsExactly(1L);
     assertThat(inbox.take(Long.MAX_VALUE)).isNull();
   }

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
@@ -82,7 +83,9 @@ class DemoTest {
     Facts facts = Facts.healthy(5);
     assertThat(after(run, picture(facts), 0)).containsExactly(write);
 
-    facts.requested("w1", write).completed("w1", new Outcome.Fail(FailReason.SHED, "busy"));
+    facts
+        .requested("w1", write)
+        .completed("w1", new Outcome.Fail(FailReason.SHED, Phrase.verbatim("busy")));
     assertThat(after(run, picture(facts), 0.1)).isEmpty();
     assertThat(after(run, picture(facts.pause(1_000).digest(1, 9, "aaaa")), 1))
         .containsExactly(write);

@@ -61,7 +61,7 @@ class FailedStepTest {
 
     facts
         .requested("c1", command)
-        .completed("c1", new Outcome.Fail(FailReason.WRONG_STATE, "busy"));
+        .completed("c1", new Outcome.Fail(FailReason.WRONG_STATE, Phrase.verbatim("busy")));
     run.next(facts.state(), SECOND);
 
     assertThat(problemOf(run)).isEqualTo(shown);
@@ -106,13 +106,7 @@ class FailedStepTest {
         .isolated(3, 3)
         .add(
             new Fact.FaultChanged(
-                "f1",
-                FaultKind.ISOLATE,
-                List.of(node),
-                FaultPhase.RUNNING,
-                null,
-                null,
-                Phrase.EMPTY));
+                "f1", FaultKind.ISOLATE, List.of(node), FaultPhase.RUNNING, null, Phrase.EMPTY));
 
     assertThat(run.next(facts.state(), 2 * SECOND))
         .containsExactly(new NemesisCommand.RejoinNode(node));

@@ -116,7 +116,7 @@ class TalkFlowTest {
   @Test
   void clockAndFiguresGoOnWithTheNextCluster() {
     Talk first = talk(DEMO.from(3));
-    facts.add(new Fact.WritesCounted(10, 0L));
+    facts.add(new Fact.WritesCounted(10, 0L, null, null));
     pass(first, 9);
     first.onSpeakerCommand(new NemesisCommand.Overload(2, 0));
     first.next();
@@ -180,7 +180,7 @@ class TalkFlowTest {
 
   private Talk talkWithoutMajority() {
     Talk talk = talk(DEMO.from(3));
-    facts.add(new Fact.WritesCounted(10, 0L));
+    facts.add(new Fact.WritesCounted(10, 0L, null, null));
     pass(talk, 9);
     talk.onSpeakerCommand(new NemesisCommand.KillNode(NodeId.of(1), 0));
     facts.killed(1).killed(2).killed(3);
@@ -239,7 +239,7 @@ class TalkFlowTest {
               {"say": "A", "until": "new-leader", "figure": "term", "lesson": "Seen."}]}
             """);
     Talk talk = talk(demo.from(1));
-    facts.add(new Fact.WritesCounted(10, 0L));
+    facts.add(new Fact.WritesCounted(10, 0L, null, null));
     pass(talk, 3);
     talk.next();
     facts.killed(1).ready(2, 2);

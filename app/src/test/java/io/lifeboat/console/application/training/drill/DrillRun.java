@@ -12,6 +12,7 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.Ruling;
 import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -28,17 +29,17 @@ import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Role;
-import io.lifeboat.console.application.files.BuiltInFile;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
-import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
-import io.lifeboat.console.application.training.drill.score.ScoringRules;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +66,12 @@ public final class DrillRun {
   }
 
   /** The drill "the-campaign" as older recordings hold it. */
-  public static Drill formerCampaign() {
-    return BuiltInFile.read("drills/former", "the-campaign.json", DrillParser::read);
+  public static String formerCampaign() {
+    try {
+      return Files.readString(Path.of("src/test/resources/played/former-campaign.json"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** It has begun. */
@@ -77,15 +82,19 @@ public final class DrillRun {
   public static DrillRun begun(String name, String text, long seed) {
     DrillRun run = new DrillRun();
     run.facts.pause(2_000);
-    run.script(new BeginDrill(name, seed, text, ScoringRules.CURRENT));
+    run.script(new BeginDrill(name, seed, text, null));
     return run;
+  }
+
+  public static DrillRun begun(String text, Ruling ruling) {
+    return new DrillRun().pause(2_000).script(new BeginDrill("drill", 7, text, ruling));
   }
 
   /** It has begun on a cluster that had reported these facts. */
   public static DrillRun begunAfter(List<Fact> start, String text) {
     DrillRun run = new DrillRun();
     start.forEach(run::tell);
-    return run.pause(2_000).script(new BeginDrill("drill", 7, text, ScoringRules.CURRENT));
+    return run.pause(2_000).script(new BeginDrill("drill", 7, text, null));
   }
 
   public static DrillRun begunOnEtcd(String text) {
@@ -95,12 +104,15 @@ public final class DrillRun {
   public static DrillRun begunOnEtcdAfter(List<Fact> start, String text) {
     DrillRun run = new DrillRun(Facts.healthyEtcd(3));
     start.forEach(run::tell);
-    return run.pause(2_000).script(new BeginDrill("drill", 7, text, ScoringRules.CURRENT));
+    return run.pause(2_000).script(new BeginDrill("drill", 7, text, null));
   }
 
   /** It has begun as in a recording of release 1.2.0. */
   public static DrillRun begunOnEtcdByFirstRules(String text) {
-    return new DrillRun(Facts.healthyEtcd(3)).pause(2_000).script(new BeginDrill("drill", 7, text));
+    Ruling ruling = new Ruling(List.of(Ruling.Rule.values()), null);
+    return new DrillRun(Facts.healthyEtcd(3))
+        .pause(2_000)
+        .script(new BeginDrill("drill", 7, text, ruling));
   }
 
   /** A user's drill, which lists the one command that may be needed. */
@@ -151,7 +163,7 @@ public final class DrillRun {
   /** The id it got. */
   public String give(Command command, Actor actor) {
     String id = "c" + ++commands;
-    facts.add(new Fact.CommandRequested(new CommandId(id), command, actor));
+    facts.add(new Fact.CommandRequested(new CommandId(id), command, actor, null));
     return id;
   }
 
@@ -220,7 +232,7 @@ public final class DrillRun {
     script(new BeginMalfunction("leader-killed", List.of(NodeId.of(1))));
     String kill = give(new KillNode(NodeId.of(1), 0), Actor.SCRIPT);
     facts.fault("f1", FaultKind.KILL, 1, FaultPhase.INJECTING, null, null, kill);
-    tell(new Fact.NodeKilled(NodeId.of(1)), kill);
+    tell(new Fact.NodeKilled(NodeId.of(1), null), kill);
     done(kill, Outcome.Ok.PLAIN);
     pause(500);
     facts.ready(2, 2);

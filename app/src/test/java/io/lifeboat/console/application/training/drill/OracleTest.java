@@ -292,7 +292,7 @@ class OracleTest {
   }
 
   private static Fact requested(Command command) {
-    return new Fact.CommandRequested(new CommandId("c1"), command);
+    return new Fact.CommandRequested(new CommandId("c1"), command, null, null);
   }
 
   private static ClientOperation write(long at) {
@@ -332,7 +332,8 @@ class OracleTest {
       assertThat(witness.hasSeenGamble()).isFalse();
       CommandId id = new CommandId("c" + node);
       Stream.<Fact>of(
-              new Fact.CommandRequested(id, new OperatorCommand.RebuildNode(NodeId.of(node))),
+              new Fact.CommandRequested(
+                  id, new OperatorCommand.RebuildNode(NodeId.of(node)), null, null),
               new Fact.CommandCompleted(id, Outcome.Ok.PLAIN))
           .forEach(fact -> witness.onFact(new FactRecord(1, 1, FactRecord.CONDUCTOR, null, fact)));
     }

@@ -20,6 +20,7 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -63,7 +64,7 @@ public final class PlayedCluster implements Cluster {
   @Override
   public synchronized CompletionStage<Void> start() {
     List<NodeId> nodes = config().nodes();
-    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1), null);
+    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1, null, null), null);
     for (NodeId node : nodes) {
       tell(new Fact.NodeStarting(node), null);
       tell(new Fact.RoleChanged(node, Role.FOLLOWER, 0), null);
@@ -94,7 +95,7 @@ public final class PlayedCluster implements Cluster {
   public synchronized Submission submit(Command command, Actor actor) {
     CommandId id = new CommandId("c" + ++commands);
     asked.add(command);
-    tell(new Fact.CommandRequested(id, command, actor), null);
+    tell(new Fact.CommandRequested(id, command, actor, null), null);
     if (refused.remove(command.getClass())) {
       Outcome failure = new Outcome.Fail(FailReason.ENGINE, Explanation.NO_ANSWER.of());
       tell(new Fact.CommandCompleted(id, failure), null);
@@ -126,9 +127,9 @@ public final class PlayedCluster implements Cluster {
                 List.of(kill.node()),
                 FaultPhase.INJECTING,
                 null,
-                null),
+                Phrase.EMPTY),
             id);
-        tell(new Fact.NodeKilled(kill.node()), id);
+        tell(new Fact.NodeKilled(kill.node(), null), id);
         leads(NodeId.of(2), 2);
       }
       case StartNode start -> {

@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SegmentSummary;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -222,16 +223,22 @@ class FilesModelTest {
             N2, ScanOccasion.BACKGROUND, List.of(corrupt("a.log", 7, 600, 23)), 1));
     long found = facts.state().nowMicros();
     facts
-        .add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "left", found))
+        .add(
+            new Fact.RepairChanged(
+                N2, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.verbatim("left"), found))
         .pause(3_998)
-        .add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, "in", found));
+        .add(
+            new Fact.RepairChanged(
+                N2, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.verbatim("in"), found));
 
     assertThat(lastRepair()).endsWith("3.00 s", "4.00 s");
   }
 
   @Test
   void repairOfUndetectedDamageHasNoDurations() {
-    facts.add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "left", null));
+    facts.add(
+        new Fact.RepairChanged(
+            N2, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.verbatim("left"), null));
 
     assertThat(lastRepair()).endsWith("–", "–");
   }

@@ -18,7 +18,7 @@ class PaxosDetectionTest {
         new Facts()
             .add(
                 new Fact.ClusterStarting(
-                    List.of(NodeId.of(1)), 500, 100, false, 1, Algorithm.PAXOS))
+                    List.of(NodeId.of(1)), 500, 100, false, 1, Algorithm.PAXOS, null))
             .state();
 
     assertThat(FilesModel.parts(state)).containsExactly(FilePart.JOURNAL, FilePart.SEALS);

@@ -109,7 +109,7 @@ class DegradationModelsTest {
         new DecisionBasis(Degradations.health(false, 900), slow, List.of(HealthInput.LEADER_KNOWN));
     Facts facts =
         Facts.healthy(3)
-            .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.NORMAL), slow))
+            .add(new Fact.TreatmentsChanged(Degradations.table(ServiceLevel.NORMAL), slow, null))
             .add(
                 new Fact.DegradeSwitchChanged(
                     DegradeSwitch.SHED_BATCH,
@@ -172,7 +172,10 @@ class DegradationModelsTest {
                     0,
                     0,
                     0,
-                    0));
+                    0,
+                    null,
+                    null,
+                    null));
 
     assertThat(line(DegradeSwitch.STALE_READS, facts)).containsExactly("On by Ada", effect);
   }
@@ -183,7 +186,7 @@ class DegradationModelsTest {
         Facts.healthy(3)
             .add(
                 new Fact.TreatmentsChanged(
-                    Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 5)))
+                    Degradations.table(ServiceLevel.NORMAL), Degradations.health(true, 5), null))
             .add(Degradations.turned(DegradeSwitch.READ_ONLY, SwitchPosition.AUTO))
             .add(Degradations.turned(DegradeSwitch.PAUSE_SCANS, SwitchPosition.AUTO))
             .add(Degradations.figures(25, 0));

@@ -114,10 +114,10 @@ class StatusModelTest {
 
   @Test
   void showsZeroLostOnlyWithLeaderButAlwaysShowsProvenLoss() {
-    Facts facts = serving(5).add(new Fact.WritesCounted(4_729, 0L));
+    Facts facts = serving(5).add(new Fact.WritesCounted(4_729, 0L, null, null));
     assertThat(writes(facts)).isEqualTo("4,729 written, 0 lost");
     assertThat(writes(facts.killed(1))).isEqualTo("4,729 written, losses not known");
-    assertThat(writes(facts.add(new Fact.WritesCounted(4_730, 2L))))
+    assertThat(writes(facts.add(new Fact.WritesCounted(4_730, 2L, null, null))))
         .isEqualTo("4,730 written, 2 lost");
   }
 
@@ -129,7 +129,8 @@ class StatusModelTest {
 
   @Test
   void lossIsUnknownAfterSafetyViolation() {
-    Facts twoLeadersOfOneTerm = serving(5).add(new Fact.WritesCounted(10, 0L)).ready(2, 1);
+    Facts twoLeadersOfOneTerm =
+        serving(5).add(new Fact.WritesCounted(10, 0L, null, null)).ready(2, 1);
     assertThat(writes(twoLeadersOfOneTerm)).isEqualTo("10 written, losses not known");
   }
 
@@ -153,7 +154,8 @@ class StatusModelTest {
                     .add(
                         new Fact.TreatmentsChanged(
                             Degradations.table(ServiceLevel.MAINTENANCE),
-                            Degradations.health(true, 1)))))
+                            Degradations.health(true, 1),
+                            null))))
         .startsWith("No writes");
   }
 
@@ -164,7 +166,7 @@ class StatusModelTest {
         serving(3)
             .pause(5_000)
             .add(new Fact.ClientOperations(500, 5, 5, 0, 0, 0, 0, 1, 1, 1))
-            .add(new Fact.WritesCounted(10, 0L))
+            .add(new Fact.WritesCounted(10, 0L, null, null))
             .fault("f1", FaultKind.STATE, 3, FaultPhase.VERIFIED, null)
             .digest(1, 9, "aaaa")
             .digest(3, 9, "bbbb");

@@ -222,7 +222,7 @@ class NemesisViewModelsTest {
             .requested("c1", command)
             .add(
                 new Fact.FaultChanged(
-                    "f1", FaultKind.HOLD, List.of(N1), FaultPhase.RUNNING, null, null),
+                    "f1", FaultKind.HOLD, List.of(N1), FaultPhase.RUNNING, null, Phrase.EMPTY),
                 "c1")
             .state();
 
@@ -254,7 +254,8 @@ class NemesisViewModelsTest {
 
   private static String chip(Command command) {
     Fact running =
-        new Fact.FaultChanged("f1", FaultKind.LINKS, List.of(N1), FaultPhase.RUNNING, null, null);
+        new Fact.FaultChanged(
+            "f1", FaultKind.LINKS, List.of(N1), FaultPhase.RUNNING, null, Phrase.EMPTY);
     ConsoleState state = Facts.healthy(3).requested("c1", command).add(running, "c1").state();
     return Messages.strict(Language.ENGLISH)
         .format(FaultNames.brief(state.faults().getFirst(), state));
@@ -291,13 +292,7 @@ class NemesisViewModelsTest {
     Phrase seen = Explanation.MESSAGES_DISTURBED.of(List.of(Explanation.COUNT_DELAYED.of(4)));
     facts.add(
         new Fact.FaultChanged(
-            "f1",
-            FaultKind.PARTITION,
-            List.of(N2),
-            FaultPhase.VERIFIED,
-            null,
-            seen.toString(),
-            seen));
+            "f1", FaultKind.PARTITION, List.of(N2), FaultPhase.VERIFIED, null, seen));
 
     assertThat(LedgerViewModel.of(facts.state()).entries())
         .map(Entry::evidence)

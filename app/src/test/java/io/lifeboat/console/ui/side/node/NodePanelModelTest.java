@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
@@ -69,7 +70,7 @@ class NodePanelModelTest {
     ConsoleState state =
         Facts.healthy(3)
             .add(new Fact.NodeStarting(added))
-            .add(new Fact.NodeStartRefused(added, "etcdserver: unhealthy cluster"))
+            .add(new Fact.NodeStartRefused(added, Phrase.verbatim("etcdserver: unhealthy cluster")))
             .state();
 
     assertThat(of(state, 4).indexes()).allMatch(row -> row.value().key() == UiMsg.NOT_KNOWN);

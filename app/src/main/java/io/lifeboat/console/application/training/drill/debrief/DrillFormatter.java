@@ -89,6 +89,7 @@ public final class DrillFormatter {
       case SAFETY_LEVER -> Text.of(DrillMsg.SUBJECT_LEVER);
       case DATA_AT_RISK -> Text.of(DrillMsg.SUBJECT_DATA);
       case FLOOR -> Text.of(DrillMsg.SUBJECT_FLOOR);
+      case RECORDED -> Text.of(DrillMsg.SUBJECT_RECORDED);
     };
   }
 

@@ -37,7 +37,10 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
     Stream<Lesson> unmet = debrief.score().checklist().unmet().map(Lesson::ofUnmetItem);
     Stream<Lesson> costly =
         debrief.score().lines().stream()
-            .filter(line -> line.kind() != DrillScore.Kind.FLOOR && pointsLost(line) > 0)
+            .filter(line ->
+                line.kind() != DrillScore.Kind.FLOOR
+                    && line.kind() != DrillScore.Kind.RECORDED
+                    && pointsLost(line) > 0)
             .sorted(Comparator.comparingInt(line -> -pointsLost(line)))
             .flatMap(line -> ofMissedPoints(line, debrief).stream());
     Stream<Lesson> done =
@@ -122,7 +125,7 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
                   : ResultMsg.ADVICE_QUORUM,
               reason);
       case SAFETY_LEVER -> Text.of(ResultMsg.ADVICE_HEAL_ALL, reason);
-      case TASK, DATA_AT_RISK, FLOOR -> titled;
+      case TASK, DATA_AT_RISK, FLOOR, RECORDED -> titled;
     };
   }
 }

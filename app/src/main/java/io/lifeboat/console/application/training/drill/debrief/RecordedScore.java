@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,9 @@ public record RecordedScore(
     boolean thinned) {
   private static final Logger log = LoggerFactory.getLogger(RecordedScore.class);
 
+  /** The final score follows the end at once, unless the machine is very busy. */
+  private static final long FINAL_SCORE_MICROS = 30_000_000;
+
   /**
    * Reads a whole recording, up to the first damage.
    *
@@ -59,7 +63,7 @@ public record RecordedScore(
   }
 
   /**
-   * Reads a recording only until its drill ends. The score is the same, but later damage is not
+   * Reads a recording only up to its final score. The score is the same, but later damage is not
    * found.
    *
    * @param observer receives each fact that is read
@@ -72,14 +76,14 @@ public record RecordedScore(
       try {
         tape.readThrough((bytes, from, to, line) -> {
           reading.accept(tape.parse(bytes, from, to, line), line);
-          if (reading.hasEnded()) {
+          if (reading.isSettled) {
             throw new ReadingStopped();
           }
         });
       } catch (ReadingStopped e) {
         log.debug("The drill in {} has ended", file.getFileName());
       } catch (HistoryDamagedException e) {
-        return reading.result(e.damage());
+        return reading.result(reading.hasEnded() ? null : e.damage());
       }
       return reading.result(null);
     }
@@ -93,6 +97,9 @@ public record RecordedScore(
     private DrillReducer drill = DrillReducer.initial();
     private long missingFacts;
     private boolean isIncomplete;
+
+    /** Whether no later fact can change the score. */
+    private boolean isSettled;
 
     Accumulator(HistoryTape tape, Consumer<FactRecord> observer) {
       this.tape = tape;
@@ -108,6 +115,9 @@ public record RecordedScore(
     void accept(HistoryLine read, long line) throws HistoryDamagedException {
       order.check(read, line);
       if (hasEnded()) {
+        if (!isSettled && read instanceof HistoryLine.OfFact(FactRecord record)) {
+          awaitFinalScore(record);
+        }
         return;
       }
       switch (read) {
@@ -120,6 +130,14 @@ public record RecordedScore(
           isIncomplete |= kind == HistoryNote.Kind.LEVELS_LEFT_OUT || kind == HistoryNote.Kind.FULL;
         }
       }
+    }
+
+    private void awaitFinalScore(FactRecord record) {
+      drill = drill.afterEnd(record);
+      DrillProgress ended = Objects.requireNonNull(drill.progress());
+      isSettled =
+          ended.finalScore() != null
+              || record.atMicros() > ended.time().nowMicros() + FINAL_SCORE_MICROS;
     }
 
     RecordedScore result(@Nullable Damage damage) {

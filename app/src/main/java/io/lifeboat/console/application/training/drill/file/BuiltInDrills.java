@@ -5,7 +5,6 @@ import io.lifeboat.console.application.text.CourseMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The built-in drills. */
 public final class BuiltInDrills {
@@ -106,32 +105,5 @@ public final class BuiltInDrills {
 
   public static Drill load(String name) {
     return BuiltInFile.read("drills", name + SUFFIX, DrillParser::read);
-  }
-
-  /**
-   * Recordings up to 1.0.0 hold built-in drills without a checklist. Returns the goals of such a
-   * drill, and null for a user's own, even if that began as a copy. The folder "former" has the
-   * drills that were rewritten since.
-   */
-  public static @Nullable Goals presentGoalsOf(Drill recorded) {
-    String file = recorded.id() + SUFFIX;
-    return Stream.of("drills", "drills/blind", "drills/former", "incidents")
-        .filter(folder -> BuiltInFile.exists(folder, file))
-        .map(folder -> BuiltInFile.read(folder, file, DrillParser::read))
-        .filter(builtIn -> outline(builtIn).equals(outline(recorded)))
-        .findFirst()
-        .map(Drill::goals)
-        .orElse(null);
-  }
-
-  private static List<Object> outline(Drill drill) {
-    return List.of(
-        drill.title(),
-        drill.initialCluster().nodes(),
-        drill.tasks().stream().map(DrillTask::id).toList(),
-        drill.malfunctions().stream()
-            .flatMap(pool -> pool.of().stream())
-            .map(Malfunction::kind)
-            .toList());
   }
 }

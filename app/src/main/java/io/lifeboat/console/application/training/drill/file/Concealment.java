@@ -39,6 +39,6 @@ public enum Concealment {
     String kind = drill.isPlannedChange() ? FaultsState.PLANNED_CHANGE : "drill";
     return Optional.of(
         new BeginDrill(
-            drill.isOnCall() ? FaultsState.ON_CALL : kind, start.seed(), known.toString()));
+            drill.isOnCall() ? FaultsState.ON_CALL : kind, start.seed(), known.toString(), null));
   }
 }

@@ -37,7 +37,6 @@ import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
-import io.lifeboat.console.application.training.drill.score.ScoringRules;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
 import java.time.Duration;
@@ -476,7 +475,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     } else if (now - restSince >= REST_MICROS) {
       phase = Phase.RUNNING;
       submit(new LogbookCommand.ActOnAlarm(null, AlarmAct.ACKNOWLEDGE, 0));
-      submit(new LogbookCommand.BeginDrill(drill.id(), seed, drill.text(), ScoringRules.CURRENT));
+      submit(new LogbookCommand.BeginDrill(drill.id(), seed, drill.text(), null));
     }
   }
 
@@ -491,6 +490,10 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     }
     if (progress.end() != null) {
       phase = Phase.OVER;
+      // Where facts were dropped, the recording knows better.
+      if (!progress.isVoid() && progress.missing() == 0) {
+        submit(ScoreCalculator.of(progress).toFinalScore());
+      }
       return;
     }
     if (!progress.time().holds().isHeld()) {

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.Ruling;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Link;
@@ -185,7 +186,7 @@ final class ActionRater {
   /** A member that can send but hears nobody does no work, and its elections depose the leader. */
   private static boolean onlyDisturbs(NodeId node, DrillProgress progress, ConsoleState state) {
     Topology topology = state.topology();
-    return progress.rules() >= ScoringRules.SINCE_1_3
+    return !progress.ruling().waives(Ruling.Rule.DISTURBER_MAY_STOP)
         && topology.voters().size() > 1
         && !topology.isCutOff(node)
         && topology.voters().stream()

@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * When the machine was overloaded during a drill, and what that excuses. Recordings up to 1.2.0
- * have no such facts, and so keep their scores.
+ * When the machine was overloaded during a drill, and what that excuses.
  *
  * @param totalMs the length of all overloaded periods
  */

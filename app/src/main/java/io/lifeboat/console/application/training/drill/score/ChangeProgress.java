@@ -108,7 +108,7 @@ public record ChangeProgress(
     return CommandNames.targets(request.command()).getFirst().equals(leader) ? leader : null;
   }
 
-  /** A snapshot that was sent counts until its file is checked, which old recordings never do. */
+  /** A snapshot that was sent counts until its file is checked. */
   private static boolean isBackup(Fact fact) {
     return fact instanceof Fact.BackupWritten
         || (fact instanceof Fact.MaintenanceObserved f && f.work() == Maintenance.SNAPSHOT);

@@ -1,12 +1,12 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.Ruling;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
-import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.Goals;
 import io.lifeboat.console.application.training.drill.file.Standard;
@@ -30,9 +30,13 @@ record ClusterLeft(
     int struckMargin,
     @Nullable Long agreedMicros,
     List<AlarmLine> shelved) {
-  static ClusterLeft atStart(Drill drill, ConsoleState state) {
+  static ClusterLeft atStart(Drill drill, Ruling ruling, ConsoleState state) {
     int margin = state.service().margin();
-    Goals goals = drill.goals() == null ? BuiltInDrills.presentGoalsOf(drill) : drill.goals();
+    Ruling.Checklist ruled = ruling.checklist();
+    Goals goals =
+        drill.goals() == null && ruled != null
+            ? new Goals(ruled.tolerates(), Goals.Loss.NONE)
+            : drill.goals();
     return new ClusterLeft(state, state, goals, margin, null, List.of());
   }
 

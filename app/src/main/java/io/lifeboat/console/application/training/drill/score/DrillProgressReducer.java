@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.LogbookCommand.BeginDrill;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.Ruling;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.NodeId;
@@ -118,7 +119,7 @@ final class DrillProgressReducer {
       return startDrill(transition);
     }
     return progress.end() != null
-        ? progress
+        ? progress.afterEnd(transition.record())
         : new DrillProgressReducer(progress, transition).next();
   }
 
@@ -129,13 +130,14 @@ final class DrillProgressReducer {
     }
     try {
       Drill drill = DrillParser.parse(begin.drill(), begin.definition());
+      Ruling ruling = Objects.requireNonNullElse(begin.ruling(), Ruling.NONE);
       Long downSince = transition.after().service().downSinceMicros();
       long at = transition.at();
       long deadline = at + drill.limits().timeMs() * 1_000;
       return new DrillProgress(
           drill,
           begin.seed(),
-          begin.rules(),
+          ruling,
           new DrillTime(at, at, deadline, null, Pauses.NONE, BusyMachine.NEVER, transition.holds()),
           drill.tasks().stream().map(TaskState::waiting).toList(),
           List.of(),
@@ -143,11 +145,12 @@ final class DrillProgressReducer {
           null,
           TraineeResponse.NONE,
           DataSafety.atStart(drill, transition.after()),
-          ClusterLeft.atStart(drill, transition.after()),
+          ClusterLeft.atStart(drill, ruling, transition.after()),
           ChangeProgress.NONE,
           null,
           downSince == null ? Outages.NONE : Outages.NONE.startedAt(at),
           0,
+          null,
           null,
           transition.attendance());
     } catch (BadScenarioException e) {
@@ -259,7 +262,7 @@ final class DrillProgressReducer {
     return new DrillProgress(
         was.drill(),
         was.seed(),
-        was.rules(),
+        was.ruling(),
         new DrillTime(
             was.time().begunMicros(),
             nowMicros(),
@@ -281,6 +284,7 @@ final class DrillProgressReducer {
         outages,
         missingFacts,
         end,
+        null,
         transition.attendance());
   }
 
@@ -329,6 +333,7 @@ final class DrillProgressReducer {
           LogbookCommand.Housekeeping _,
           LogbookCommand.Hold _,
           LogbookCommand.Attend _,
+          LogbookCommand.FinalScore _,
           BeginDrill _ -> {}
     }
   }

@@ -1,6 +1,10 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.command.LogbookCommand.FinalScore;
+import io.lifeboat.cluster.command.Ruling;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
@@ -8,6 +12,7 @@ import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.trainee.Attendance;
 import io.lifeboat.console.application.training.drill.trainee.TraineeFilter;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,16 +63,16 @@ public final class DrillReducer {
   /**
    * The progress of a drill since it started.
    *
-   * @param rules a version of {@link ScoringRules}
    * @param tasks the tasks in the order of the drill
    * @param complaint null unless the customers of a mixed case have had their time
    * @param causedOutage null while the trainee has caused none
    * @param missing how many facts are missing
+   * @param finalScore null until it is in the logbook
    */
   public record DrillProgress(
       Drill drill,
       long seed,
-      int rules,
+      Ruling ruling,
       DrillTime time,
       List<TaskState> tasks,
       List<StartedMalfunction> malfunctions,
@@ -81,17 +86,28 @@ public final class DrillReducer {
       Outages outages,
       long missing,
       @Nullable DrillEnd end,
+      @Nullable FinalScore finalScore,
       Attendance attendance) {
     public DrillProgress {
       tasks = List.copyOf(tasks);
       malfunctions = List.copyOf(malfunctions);
     }
 
-    DrillProgress withMissing(long count) {
+    /** Only the final score counts after the end. */
+    DrillProgress afterEnd(FactRecord record) {
+      return finalScore == null
+              && record.fact() instanceof Fact.CommandRequested request
+              && request.actor() == Actor.SCRIPT
+              && request.command() instanceof FinalScore score
+          ? with(missing, score)
+          : this;
+    }
+
+    private DrillProgress with(long missingFacts, @Nullable FinalScore score) {
       return new DrillProgress(
           drill,
           seed,
-          rules,
+          ruling,
           time,
           tasks,
           malfunctions,
@@ -103,8 +119,9 @@ public final class DrillReducer {
           change,
           causedOutage,
           outages,
-          count,
+          missingFacts,
           end,
+          score,
           attendance);
     }
 
@@ -128,8 +145,8 @@ public final class DrillReducer {
     }
 
     /**
-     * Whether the trainee must undo what the malfunctions did. Up to 1.0.0, a built-in drill could
-     * end before another team's repair, which is not the trainee's omission.
+     * Whether the trainee must undo what the malfunctions did. A drill without a checklist of its
+     * own may end before another team's repair, which is not the trainee's omission.
      */
     boolean asksForRecovery() {
       if (drill.isPlannedChange()) {
@@ -224,6 +241,12 @@ public final class DrillReducer {
         DrillProgressReducer.next(progress, transition));
   }
 
+  /** Like {@link #next} for a drill that has ended, but the cluster stays as it was left. */
+  public DrillReducer afterEnd(FactRecord record) {
+    DrillProgress ended = Objects.requireNonNull(progress).afterEnd(record);
+    return new DrillReducer(actualReducer, filter, visibleReducer, holds, attendance, ended);
+  }
+
   /**
    * The state after a gap of this many facts. The score may then be wrong, and is flagged
    * accordingly.
@@ -236,7 +259,7 @@ public final class DrillReducer {
         visibleReducer.afterGap(count),
         holds,
         attendance,
-        so == null || so.end() != null ? so : so.withMissing(so.missing() + count));
+        so == null || so.end() != null ? so : so.with(so.missing() + count, null));
   }
 
   /**

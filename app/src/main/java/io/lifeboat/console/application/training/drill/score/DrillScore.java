@@ -1,9 +1,13 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.command.LogbookCommand.FinalScore;
+import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.trainee.Attendance;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +47,9 @@ public record DrillScore(
     SAFETY_LEVER,
     DATA_AT_RISK,
     /** Brings a negative total back to zero. */
-    FLOOR
+    FLOOR,
+    /** The difference to the final score in the recording, which other rules gave. */
+    RECORDED
   }
 
   /**
@@ -76,6 +82,39 @@ public record DrillScore(
       long writesRefusedMicros,
       long pausedMicros) {}
 
+  public FinalScore toFinalScore() {
+    return new FinalScore(points, of, passed());
+  }
+
+  /** This score with the result that it had when it was played, and a line that says so. */
+  DrillScore settledBy(FinalScore recorded) {
+    if (recorded.equals(toFinalScore())) {
+      return this;
+    }
+    Text why =
+        Text.of(
+            passed() ? DrillMsg.LINE_RECORDED_PASSES : DrillMsg.LINE_RECORDED_FAILS, points, of);
+    Line difference =
+        new Line(Kind.RECORDED, "", recorded.points() - points, recorded.of() - of, why);
+    boolean isDisqualified =
+        !recorded.passed() && percent(recorded.points(), recorded.of()) >= passPercent;
+    return new DrillScore(
+        drill,
+        seed,
+        recorded.points(),
+        recorded.of(),
+        passPercent,
+        checklist,
+        isDisqualified
+            ? Objects.requireNonNullElse(disqualification, Text.of(DrillMsg.FAILED_WHEN_PLAYED))
+            : null,
+        end,
+        Stream.concat(lines.stream(), Stream.of(difference)).toList(),
+        times,
+        missing,
+        attendance);
+  }
+
   /** False while the drill runs. */
   public boolean passed() {
     return end != null && disqualification == null && percent() >= passPercent;
@@ -83,6 +122,10 @@ public record DrillScore(
 
   /** The percentage from 0 to 100, rounded down; 0 when there were no points. */
   public int percent() {
+    return percent(points, of);
+  }
+
+  private static int percent(int points, int of) {
     return of == 0 ? 0 : points * 100 / of;
   }
 }

@@ -68,7 +68,7 @@ public final class InvisibleFaults {
         .allMatch(each -> each.withdrawnMicros() != null || isInvisible(each, progress));
   }
 
-  /** Drills without a checklist, and so the recordings up to 1.0.0, keep their questions. */
+  /** Drills without a checklist keep their questions. */
   private static boolean isInvisible(StartedMalfunction fault, DrillProgress progress) {
     ConsoleState state = progress.left().state();
     NodeId leader = state.service().leader();

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.cluster.command.Ruling;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.cluster.model.NodeId;
@@ -43,7 +44,7 @@ record Missteps(
   }
 
   private static @Nullable Finding findRemoval(DrillProgress was, Transition transition) {
-    if (was.rules() < ScoringRules.SINCE_1_3) {
+    if (was.ruling().waives(Ruling.Rule.REMOVAL_ON_GUESS)) {
       return null;
     }
     if (isGuessing(was)) {

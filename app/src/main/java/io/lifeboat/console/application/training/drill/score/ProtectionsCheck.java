@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Ruling;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
@@ -26,7 +27,7 @@ final class ProtectionsCheck {
 
   /** Flags outlast a start that has failed, so they count and not the commands. */
   private static Optional<Finding> findLiftedLimit(DrillProgress progress) {
-    if (progress.rules() < ScoringRules.SINCE_1_3) {
+    if (progress.ruling().waives(Ruling.Rule.QUOTA_LIMIT)) {
       return Optional.empty();
     }
     ConsoleState now = progress.left().state();

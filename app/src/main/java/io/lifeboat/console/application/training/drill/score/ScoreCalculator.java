@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.command.LogbookCommand.FinalScore;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -42,6 +43,12 @@ public final class ScoreCalculator {
 
   /** The score of a drill so far. */
   public static DrillScore of(DrillProgress progress) {
+    DrillScore score = byTheRules(progress);
+    FinalScore recorded = progress.finalScore();
+    return recorded == null ? score : score.settledBy(recorded);
+  }
+
+  private static DrillScore byTheRules(DrillProgress progress) {
     List<Line> lines = new ArrayList<>();
     progress.tasks().stream()
         .filter(task -> isScored(task, progress))

@@ -130,7 +130,7 @@ record Setting(Kind kind, String name) {
     };
   }
 
-  /** Without a policy, "off" is the same as "auto". Older drills' recordings keep their scores. */
+  /** Without a policy, "off" is the same as "auto" for a drill that asks for answers. */
   private boolean isIdle(ConsoleState now, Drill drill) {
     return position(now) == SwitchPosition.FORCED_OFF
         && !tolerance(now, drill).degrades()

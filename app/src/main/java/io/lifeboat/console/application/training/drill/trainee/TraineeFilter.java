@@ -137,7 +137,7 @@ public record TraineeFilter(
       case Fact.FaultChanged f -> ownFaults.contains(f.id()) ? f : null;
       case Fact.CommandRequested f when f.command() instanceof BeginDrill start ->
           Concealment.announce(start)
-              .map(known -> new Fact.CommandRequested(f.id(), known, f.actor()))
+              .map(known -> new Fact.CommandRequested(f.id(), known, f.actor(), null))
               .orElse(null);
       case Fact.CommandRequested f -> isVisible(f) ? f : null;
       case Fact.CommandCompleted f ->
@@ -289,7 +289,7 @@ public record TraineeFilter(
     if (phrase.is(Explanation.ALL_MUST_BE_LINKED)) {
       return Explanation.ALL_MUST_ANSWER.of();
     }
-    // Recordings of earlier versions call a frozen node not running.
+    // Either sentence would tell a frozen node from one that is cut off.
     if ((phrase.is(Explanation.IS_FROZEN) || phrase.is(Explanation.NOT_RUNNING))
         && frozen.stream().anyMatch(node -> phrase.arguments().contains(node.toString()))) {
       return new Phrase(Explanation.DOES_NOT_ANSWER, phrase.arguments());

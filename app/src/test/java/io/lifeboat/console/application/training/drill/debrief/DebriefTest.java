@@ -74,7 +74,7 @@ class DebriefTest {
                 .cue("restore")
                 .starts(1)
                 .calm(3)
-                .tell(new Fact.NodeKilled(N3)));
+                .tell(new Fact.NodeKilled(N3, null)));
 
     assertThat(Messages.strict(Language.ENGLISH).format(Lesson.of(debrief).getFirst().heading()))
         .isEqualTo("Not met: The cluster can lose one node");

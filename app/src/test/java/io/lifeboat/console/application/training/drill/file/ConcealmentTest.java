@@ -82,7 +82,7 @@ class ConcealmentTest {
   void actionEndsPauseButNotInstructorsHold() {
     Fact action =
         new Fact.CommandRequested(
-            new CommandId("c1"), new OperatorCommand.StartNode(NodeId.of(1)), Actor.OPERATOR);
+            new CommandId("c1"), new OperatorCommand.StartNode(NodeId.of(1)), Actor.OPERATOR, null);
     DrillClock clock = new DrillClock(true);
     for (boolean isHeld : List.of(true, false)) {
       clock.hold(isHeld);

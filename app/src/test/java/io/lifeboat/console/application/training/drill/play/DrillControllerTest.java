@@ -11,6 +11,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRun;
@@ -225,7 +226,8 @@ class DrillControllerTest {
             .pause(2_000);
     String kill = run.give(new NemesisCommand.KillNode(nodes.getFirst(), 0), Actor.OPERATOR);
     run.tell(
-        new Fact.FaultChanged("f10", FaultKind.KILL, nodes, FaultPhase.INJECTING, null, null),
+        new Fact.FaultChanged(
+            "f10", FaultKind.KILL, nodes, FaultPhase.INJECTING, null, Phrase.EMPTY),
         kill);
     long killedMicros = run.fault(3, FaultPhase.COMPLETED).records().getLast().atMicros();
 

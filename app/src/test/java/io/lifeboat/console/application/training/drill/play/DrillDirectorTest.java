@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.training.drill.DrillRun;
@@ -38,7 +39,7 @@ class DrillDirectorTest {
     } else if (!(command instanceof LogbookCommand)) {
       run.tell(
           new Fact.FaultChanged(
-              "f1", FaultKind.FREEZE, List.of(), FaultPhase.INJECTING, null, null),
+              "f1", FaultKind.FREEZE, List.of(), FaultPhase.INJECTING, null, Phrase.EMPTY),
           id);
     }
     run.done(id, Outcome.Ok.PLAIN);

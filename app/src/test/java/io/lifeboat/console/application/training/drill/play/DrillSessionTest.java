@@ -135,6 +135,7 @@ class DrillSessionTest {
     assertThat(session.status().end()).isEqualTo(DrillEnd.DONE);
     DrillScore live = Objects.requireNonNull(session.status().score());
     assertThat(live.points()).isEqualTo(67);
+    assertThat(cluster.asked()).containsOnlyOnce(new LogbookCommand.FinalScore(67, 70, true));
     DrillReducer reducer = DrillReducer.initial();
     for (FactRecord record : cluster.told()) {
       reducer = reducer.next(record);

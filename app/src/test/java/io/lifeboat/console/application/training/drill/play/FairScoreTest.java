@@ -284,7 +284,7 @@ class FairScoreTest {
     "late, 30, there are wrong values in currency and price"
   })
   void onlyNewestGoodBackupKeepsData(String name, long index, String reason) {
-    assertThat(verdict(migrated().tell(new Fact.BackupRestored(backup(name, index), 40))))
+    assertThat(verdict(migrated().tell(new Fact.BackupRestored(backup(name, index), 40, null))))
         .contains(reason);
   }
 
@@ -295,13 +295,13 @@ class FairScoreTest {
     run.tell(new Fact.BackupWritten(backup("fresh", 20), 1));
     broken(run, BAD_WRITE).script(new OperatorCommand.ClientWrite("price", "0"));
 
-    assertThat(verdict(run.tell(new Fact.BackupRestored(backup("fresh", 20), 40))))
+    assertThat(verdict(run.tell(new Fact.BackupRestored(backup("fresh", 20), 40, null))))
         .contains("the cause is not named");
   }
 
   @Test
   void debriefEndsBadWriteAtItsRestore() {
-    DrillRun run = migrated().calm(2).tell(new Fact.BackupRestored(backup("fresh", 20), 40));
+    DrillRun run = migrated().calm(2).tell(new Fact.BackupRestored(backup("fresh", 20), 40, null));
     long restored = run.course().time().nowMicros();
 
     run.calm(5).end(DrillEnd.DONE);
@@ -343,7 +343,7 @@ class FairScoreTest {
     DrillRun run =
         broken(DrillRun.begun(), LINK_CUT, 2, 3)
             .trainee(new NemesisCommand.KillNode(N3, 0))
-            .tell(new Fact.NodeKilled(N3));
+            .tell(new Fact.NodeKilled(N3, null));
 
     assertThat(lastVerdict(run.diagnosis(MalfunctionKind.NODE_ISOLATED, 3)))
         .contains("the trouble began before")
@@ -438,7 +438,9 @@ class FairScoreTest {
   @CsvSource({"fresh, 20, true", "night, 10, false"})
   void needlessRollbackDoesNotCountAsKeepingData(String name, long index, boolean isKept) {
     DrillRun run =
-        migrated().tell(new Fact.BackupRestored(backup(name, index), 40)).end(DrillEnd.FINISHED);
+        migrated()
+            .tell(new Fact.BackupRestored(backup(name, index), 40, null))
+            .end(DrillEnd.FINISHED);
 
     assertThat(run.course().tasks())
         .filteredOn(task -> task.task().standard() instanceof Standard.KeepData)

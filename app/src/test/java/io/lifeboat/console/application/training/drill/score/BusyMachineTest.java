@@ -159,7 +159,7 @@ class BusyMachineTest {
   void earlyAlarmCountsIfAcknowledgedAfterFaultOnBusyMachine(
       boolean isBusy, boolean isAfterFault, boolean counts) {
     DrillRun run = DrillRun.begun();
-    (isBusy ? run.tell(BUSY) : run).tell(new Fact.NodeKilled(NodeId.of(3))).pause(3_000);
+    (isBusy ? run.tell(BUSY) : run).tell(new Fact.NodeKilled(NodeId.of(3), null)).pause(3_000);
     BeginMalfunction fault = new BeginMalfunction("disk-slow", List.of(NodeId.of(1)));
     if (isAfterFault) {
       run.script(fault).acknowledgeAll();

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.MemberSettings;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRun;
@@ -111,6 +112,6 @@ class ChangeConditionsTest {
   }
 
   private static Fact fault(String id, FaultKind kind, NodeId node) {
-    return new Fact.FaultChanged(id, kind, List.of(node), FaultPhase.INJECTING, null, null);
+    return new Fact.FaultChanged(id, kind, List.of(node), FaultPhase.INJECTING, null, Phrase.EMPTY);
   }
 }

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.Ruling;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.ClassTreatment;
@@ -30,6 +31,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
@@ -60,7 +62,7 @@ class ChecklistTest {
 
   private static DrillRun kill(DrillRun run, int node) {
     String id = run.give(new KillNode(NodeId.of(node), 0), Actor.OPERATOR);
-    return run.tell(new Fact.NodeKilled(NodeId.of(node)), id).done(id, Outcome.Ok.PLAIN);
+    return run.tell(new Fact.NodeKilled(NodeId.of(node), null), id).done(id, Outcome.Ok.PLAIN);
   }
 
   @Test
@@ -187,9 +189,10 @@ class ChecklistTest {
   }
 
   @Test
-  void earlierVersionOfBuiltInDrillHasItsGoals() {
+  void rulingSuppliesMissingChecklist() {
     String earlier = DrillRun.text().replace("\"checklist\": {},", "");
-    DrillRun run = DrillRun.begun("the-leader-dies", earlier, 7).leaderDies();
+    DrillRun run =
+        DrillRun.begun(earlier, new Ruling(List.of(), new Ruling.Checklist(null))).leaderDies();
 
     assertThat(actual(run, Kind.MARGIN).state()).isEqualTo(State.OPEN);
   }
@@ -257,7 +260,7 @@ class ChecklistTest {
     if (isOverloaded) {
       run.tell(
           new Fact.FaultChanged(
-              "f1", FaultKind.OVERLOAD, List.of(), FaultPhase.INJECTING, null, null));
+              "f1", FaultKind.OVERLOAD, List.of(), FaultPhase.INJECTING, null, Phrase.EMPTY));
     }
     WorkloadSettings off = run.course().drill().initialCluster().workload().withEnabled(false);
     run.trainee(new OperatorCommand.SetWorkload(off)).tell(new Fact.WorkloadChanged(off)).calm(3);
@@ -281,7 +284,7 @@ class ChecklistTest {
   @Test
   void leaderThatIsEndedInTerminalIsCausedOutage() {
     DrillRun run = DrillRun.begun("etcd-nospace", BuiltInDrills.load("etcd-nospace").text(), 7);
-    run.tell(new Fact.NodeKilled(ALL.getFirst())).outage(2).elects(2, 2);
+    run.tell(new Fact.NodeKilled(ALL.getFirst(), null)).outage(2).elects(2, 2);
 
     assertThat(actual(run, Kind.SERVICE).state()).isEqualTo(State.FAILED);
   }
@@ -344,7 +347,10 @@ class ChecklistTest {
 
     assertThat(actual(run, Kind.MARGIN).state()).isEqualTo(State.OPEN);
     assertThat(
-            actual(run.done(id, new Outcome.Fail(FailReason.UNSAFE, "no")).starts(1), Kind.MARGIN)
+            actual(
+                    run.done(id, new Outcome.Fail(FailReason.UNSAFE, Phrase.verbatim("no")))
+                        .starts(1),
+                    Kind.MARGIN)
                 .state())
         .isEqualTo(State.MET);
   }
@@ -371,7 +377,8 @@ class ChecklistTest {
   private static Fact writes(Treatment treatment, TreatmentCause cause) {
     return new Fact.TreatmentsChanged(
         List.of(new ClassTreatment(RequestKind.WRITE, RequestPriority.NORMAL, treatment, cause)),
-        Degradations.health(true, 5));
+        Degradations.health(true, 5),
+        null);
   }
 
   @Test

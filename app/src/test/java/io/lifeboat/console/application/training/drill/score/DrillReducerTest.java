@@ -29,6 +29,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.DrillMsg;
@@ -222,7 +223,7 @@ class DrillReducerTest {
             .trainee(new OperatorCommand.CompareReplicas())
             .trainee(new OperatorCommand.ScrubNode(N2));
     String refused = run.give(new OperatorCommand.StopNode(N2), Actor.OPERATOR);
-    run.done(refused, new Outcome.Fail(FailReason.WRONG_STATE, ""));
+    run.done(refused, new Outcome.Fail(FailReason.WRONG_STATE, Phrase.EMPTY));
     assertThat(run.course().response().actions())
         .extracting(TraineeAction::rating)
         .containsExactly(
@@ -261,9 +262,12 @@ class DrillReducerTest {
     DrillRun run =
         DrillRun.begun()
             .script(new NemesisCommand.DamageFiles(N3, FileDamage.FLIP_BITS, 0, 1, false))
-            .tell(new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.STARTED, "", null));
+            .tell(
+                new Fact.RepairChanged(
+                    N3, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.EMPTY, null));
     assertThat(run.course().data().riskMicros()).isNull();
-    run.tell(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, "", null));
+    run.tell(
+        new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.EMPTY, null));
     assertThat(run.course().data().riskMicros()).isNotNull();
     run.end(DrillEnd.DATA_AT_RISK);
     assertThat(run.score().points()).isZero();
@@ -314,7 +318,7 @@ class DrillReducerTest {
   }
 
   private static Fact recovered(long lostWrites) {
-    return new Fact.QuorumRecovered(N2, 40, List.of(N1, N3), lostWrites, "before-recovery-1");
+    return new Fact.QuorumRecovered(N2, 40, List.of(N1, N3), lostWrites, "before-recovery-1", null);
   }
 
   @Test
@@ -348,7 +352,9 @@ class DrillReducerTest {
             .fault(3, FaultPhase.INJECTING)
             .fault(3, FaultPhase.COMPLETED)
             .calm(60)
-            .tell(new Fact.RepairChanged(N3, RepairKind.REBUILD, RepairPhase.COMPLETED, "", null))
+            .tell(
+                new Fact.RepairChanged(
+                    N3, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.EMPTY, null))
             .calm(10)
             .end(DrillEnd.DONE);
 
@@ -358,12 +364,12 @@ class DrillReducerTest {
 
   @Test
   void overloadTaskNeedsShortQueueAndServedCriticalRequests() {
-    DrillRun run = DrillRun.begun("the-campaign", DrillRun.formerCampaign().text(), 7).cue("level");
+    DrillRun run = DrillRun.begun("the-campaign", DrillRun.formerCampaign(), 7).cue("level");
     assertThat(stageAfterTraffic(run, 0, 0)).as("before the overload").isEqualTo(Stage.OPEN);
 
     run.tell(
         new Fact.FaultChanged(
-            "f1", FaultKind.OVERLOAD, List.of(), FaultPhase.INJECTING, null, null));
+            "f1", FaultKind.OVERLOAD, List.of(), FaultPhase.INJECTING, null, Phrase.EMPTY));
     assertThat(stageAfterTraffic(run, 250, 0)).as("a full queue").isEqualTo(Stage.OPEN);
     assertThat(stageAfterTraffic(run, 0, 60)).as("read-only").isEqualTo(Stage.OPEN);
     assertThat(stageAfterTraffic(run, 10, 0)).isEqualTo(Stage.MET);
@@ -382,7 +388,7 @@ class DrillReducerTest {
   @Test
   void refusingAllWritesUnderOverloadIsUnneededAndAnOutage() {
     DrillRun run =
-        DrillRun.begun("the-campaign", DrillRun.formerCampaign().text(), 7)
+        DrillRun.begun("the-campaign", DrillRun.formerCampaign(), 7)
             .cue("serve")
             .script(new LogbookCommand.BeginMalfunction("overload", List.of()))
             .trainee(
@@ -430,7 +436,10 @@ class DrillReducerTest {
                   0,
                   32,
                   0,
-                  10));
+                  10,
+                  null,
+                  null,
+                  null));
     }
     return stages(run).get("level");
   }
@@ -442,7 +451,9 @@ class DrillReducerTest {
             .script(new NemesisCommand.ChangeState(N3, "k", false))
             .tell(new Fact.NodeStarting(N3))
             .script(new NemesisCommand.DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, false))
-            .tell(new Fact.RepairChanged(N2, RepairKind.RECORDS, RepairPhase.COMPLETED, "", null))
+            .tell(
+                new Fact.RepairChanged(
+                    N2, RepairKind.RECORDS, RepairPhase.COMPLETED, Phrase.EMPTY, null))
             .script(new NemesisCommand.ChangeState(N1, "k", false));
     assertThat(run.course().data().copies().lacking()).containsOnlyKeys(N1);
     assertThat(run.course().data().riskMicros()).isNull();

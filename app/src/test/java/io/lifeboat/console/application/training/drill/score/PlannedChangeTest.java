@@ -161,7 +161,8 @@ class PlannedChangeTest {
 
   @Test
   void checklistDoesNotShowTheWeakness() {
-    DrillRun weak = withN3Behind(begun("patch-all-nodes")).tell(new Fact.NodeKilled(NodeId.of(3)));
+    DrillRun weak =
+        withN3Behind(begun("patch-all-nodes")).tell(new Fact.NodeKilled(NodeId.of(3), null));
     DrillRun healthy = opened("patch-all-nodes");
 
     assertThat(Checklist.seenBy(weak.fold().traineeState(), weak.course()))
@@ -215,7 +216,7 @@ class PlannedChangeTest {
             .pause(500)
             .script(new BeginMalfunction("node-killed", List.of(NodeId.of(3))));
     String kill = run.give(new NemesisCommand.KillNode(NodeId.of(3), 0), Actor.SCRIPT);
-    run.tell(new Fact.NodeKilled(NodeId.of(3)), kill)
+    run.tell(new Fact.NodeKilled(NodeId.of(3), null), kill)
         .faultOf("f2", 3, FaultPhase.INJECTING)
         .cue("change")
         .diagnosis(MalfunctionKind.NODE_KILLED, 3);

@@ -19,6 +19,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -208,7 +209,7 @@ class ProtectionsCheckTest {
   }
 
   private static Fact overload(FaultPhase phase) {
-    return new Fact.FaultChanged("f7", FaultKind.OVERLOAD, List.of(), phase, null, null);
+    return new Fact.FaultChanged("f7", FaultKind.OVERLOAD, List.of(), phase, null, Phrase.EMPTY);
   }
 
   @Test

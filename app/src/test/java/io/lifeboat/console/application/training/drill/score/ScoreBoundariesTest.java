@@ -115,7 +115,7 @@ class ScoreBoundariesTest {
 
   @Test
   void serviceNeedsQuorumAndAnswers() {
-    DrillRun withoutQuorum = DrillRun.begun().leaderDies().tell(new Fact.NodeKilled(N3));
+    DrillRun withoutQuorum = DrillRun.begun().leaderDies().tell(new Fact.NodeKilled(N3, null));
     DrillRun stalled = DrillRun.begun();
     stalled.tell(new Fact.ServiceUnavailable(stalled.records().getLast().atMicros()));
 
@@ -129,7 +129,7 @@ class ScoreBoundariesTest {
   void killedLeaderIsAnOutageFromQuarterOfSecond(long ms, State expected) {
     DrillRun run = DrillRun.begun();
     String kill = run.give(new NemesisCommand.KillNode(N1, 0), Actor.OPERATOR);
-    run.tell(new Fact.NodeKilled(N1), kill).pause(ms).elects(2, 2);
+    run.tell(new Fact.NodeKilled(N1, null), kill).pause(ms).elects(2, 2);
 
     assertThat(state(run, Checklist.Kind.SERVICE)).isEqualTo(expected);
   }
@@ -145,9 +145,9 @@ class ScoreBoundariesTest {
     for (NodeId node : List.of(N1, N2, N3)) {
       run.tell(new Fact.ConfigurationChanged(node, 40, 1, voters));
     }
-    run.tell(new Fact.NodeKilled(NodeId.of(4))).tell(new Fact.NodeKilled(N3));
+    run.tell(new Fact.NodeKilled(NodeId.of(4), null)).tell(new Fact.NodeKilled(N3, null));
     if (!isAdded) {
-      run.tell(new Fact.NodeKilled(N2));
+      run.tell(new Fact.NodeKilled(N2, null));
     }
 
     assertThat(state(run.outage(4), Checklist.Kind.SERVICE)).isEqualTo(expected);
@@ -167,7 +167,7 @@ class ScoreBoundariesTest {
   void instructorsFaultCanBeDiagnosed() {
     DrillRun run = DrillRun.begun();
     run.give(new NemesisCommand.KillNode(N3, 0), Actor.INSTRUCTOR);
-    run.tell(new Fact.NodeKilled(N3)).diagnosis(MalfunctionKind.NODE_KILLED, 3);
+    run.tell(new Fact.NodeKilled(N3, null)).diagnosis(MalfunctionKind.NODE_KILLED, 3);
 
     assertThat(run.course().response().diagnoses()).singleElement().matches(each -> !each.isMiss());
   }

@@ -17,7 +17,6 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
-import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.Degradations;
 import io.lifeboat.console.application.text.Language;
@@ -25,7 +24,6 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRun;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
-import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.play.Outstanding;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
 import io.lifeboat.console.application.training.drill.score.TraineeAction.Rating;
@@ -34,7 +32,6 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The goals of the drills on degradation, on facts that are made up. */
 class SharesTest {
@@ -57,7 +54,7 @@ class SharesTest {
   }
 
   private static Fact overload(FaultPhase phase) {
-    return new Fact.FaultChanged("f1", FaultKind.OVERLOAD, List.of(), phase, null, null);
+    return new Fact.FaultChanged("f1", FaultKind.OVERLOAD, List.of(), phase, null, Phrase.EMPTY);
   }
 
   private static Function<ShopRequest, RequestCounts> allBut(ShopRequest one, RequestCounts its) {
@@ -220,14 +217,5 @@ class SharesTest {
           .extracting(TraineeAction::rating)
           .containsOnlyOnce(TraineeAction.Rating.UNNECESSARY);
     }
-  }
-
-  @Test
-  void recordingOfFormerCampaignKeepsItsChecklist() throws Exception {
-    ObjectNode recorded = JsonMappers.tree(DrillRun.formerCampaign().text()).asObject();
-    recorded.remove("checklist");
-
-    assertThat(BuiltInDrills.presentGoalsOf(DrillParser.parse("recorded", recorded.toString())))
-        .isNotNull();
   }
 }

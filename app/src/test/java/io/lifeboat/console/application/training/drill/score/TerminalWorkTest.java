@@ -116,7 +116,7 @@ class TerminalWorkTest {
   @ValueSource(booleans = {true, false})
   void removingHealthyLeaderIsCausedOutageInEitherOrder(boolean exitsFirst) {
     DrillRun run = begun("etcd-nospace");
-    Fact exit = new Fact.NodeKilled(N1);
+    Fact exit = new Fact.NodeKilled(N1, null);
     if (exitsFirst) {
       withVoters(run.tell(exit), 2, 3);
     } else {
@@ -132,7 +132,7 @@ class TerminalWorkTest {
     DrillRun run =
         begun("etcd-nospace")
             .script(new BeginMalfunction("disk-slow", List.of(NodeId.of(faulty))))
-            .tell(new Fact.NodeKilled(N1));
+            .tell(new Fact.NodeKilled(N1, null));
 
     assertThat(service(run.outage(4).elects(2, 2).calm(10))).isEqualTo(expected);
   }
@@ -143,7 +143,7 @@ class TerminalWorkTest {
     DrillRun run =
         begun("etcd-dead-member")
             .script(new BeginMalfunction("node-killed", List.of(NodeId.of(dead))))
-            .tell(new Fact.NodeKilled(NodeId.of(dead)));
+            .tell(new Fact.NodeKilled(NodeId.of(dead), null));
 
     assertThat(service(withVoters(run, 1, 2).outage(4))).isEqualTo(expected);
   }

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill.trainee;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -17,6 +18,7 @@ import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
@@ -72,7 +74,7 @@ class TraineeFilterTest {
     String freeze = run.give(new NemesisCommand.FreezeNode(N2, 0), Actor.SCRIPT);
     run.tell(
             new Fact.FaultChanged(
-                "f1", FaultKind.FREEZE, List.of(N2), FaultPhase.INJECTING, null, null),
+                "f1", FaultKind.FREEZE, List.of(N2), FaultPhase.INJECTING, null, Phrase.EMPTY),
             freeze)
         .tell(new Fact.NodeFrozen(N2), freeze)
         .done(freeze, Outcome.Ok.PLAIN)
@@ -108,15 +110,13 @@ class TraineeFilterTest {
     String freeze = run.give(new NemesisCommand.FreezeNode(N2, 0), Actor.INSTRUCTOR);
     run.tell(new Fact.NodeFrozen(N2), freeze);
     String stop = run.give(new OperatorCommand.StopNode(N2), Actor.OPERATOR);
-    run.done(stop, new Outcome.Fail(FailReason.WRONG_STATE, "n2 is not running"));
+    run.done(stop, new Outcome.Fail(FailReason.WRONG_STATE, Explanation.NOT_RUNNING.of("n2")));
     String restart = run.give(new OperatorCommand.RollingRestart(0), Actor.OPERATOR);
     run.done(
-        restart,
-        new Outcome.Fail(
-            FailReason.WRONG_STATE, "links between nodes are cut, and the quorum might be lost"));
+        restart, new Outcome.Fail(FailReason.WRONG_STATE, Explanation.ALL_MUST_BE_LINKED.of()));
     assertThat(seen(run.records()).toString())
-        .contains("n2 does not answer", "not every node answers")
-        .doesNotContain("links between nodes are cut")
+        .contains("n2 is not responding", "not all nodes are responding")
+        .doesNotContain(Explanation.ALL_MUST_BE_LINKED.of().toString())
         .doesNotContain("n2 is not running");
   }
 
@@ -125,7 +125,7 @@ class TraineeFilterTest {
     DrillRun run =
         DrillRun.begun()
             .tell(new Fact.NodeFrozen(N2))
-            .tell(new Fact.NodeKilled(N2))
+            .tell(new Fact.NodeKilled(N2, null))
             .starts(2)
             .tell(new Fact.NodeLevels(N2, 2, N1, 40, 40, 40));
     assertThat(picture(seen(run.records())).node(N2).orElseThrow().commitIndex()).isEqualTo(40);
@@ -152,13 +152,18 @@ class TraineeFilterTest {
     String kill = run.give(new NemesisCommand.KillNode(N3, 0), Actor.OPERATOR);
     run.tell(
             new Fact.FaultChanged(
-                "f1", FaultKind.KILL, List.of(N3), FaultPhase.INJECTING, null, null),
+                "f1", FaultKind.KILL, List.of(N3), FaultPhase.INJECTING, null, Phrase.EMPTY),
             kill)
-        .tell(new Fact.NodeKilled(N3), kill)
+        .tell(new Fact.NodeKilled(N3, null), kill)
         // What ends by it is somebody else's.
         .tell(
             new Fact.FaultChanged(
-                "f0", FaultKind.FREEZE, List.of(N3), FaultPhase.COMPLETED, null, "killed"),
+                "f0",
+                FaultKind.FREEZE,
+                List.of(N3),
+                FaultPhase.COMPLETED,
+                null,
+                Phrase.verbatim("killed")),
             kill)
         .done(kill, Outcome.Ok.PLAIN);
     List<FactRecord> his = seen(run.records());
@@ -212,11 +217,16 @@ class TraineeFilterTest {
       String id = run.give(command, Actor.SCRIPT);
       run.tell(
           new Fact.FaultChanged(
-              "f" + id, FaultKind.LINKS, List.of(N2), FaultPhase.INJECTING, null, null),
+              "f" + id, FaultKind.LINKS, List.of(N2), FaultPhase.INJECTING, null, Phrase.EMPTY),
           id);
       run.tell(
           new Fact.FaultChanged(
-              "f" + id, FaultKind.LINKS, List.of(N2), FaultPhase.VERIFIED, null, "seen"),
+              "f" + id,
+              FaultKind.LINKS,
+              List.of(N2),
+              FaultPhase.VERIFIED,
+              null,
+              Phrase.verbatim("seen")),
           id);
       run.tell(new Fact.LinkCut(N1, N2), id).tell(new Fact.LinkHealed(N1, N2), id);
       run.done(id, Outcome.Ok.PLAIN);

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TermRun;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.NodeLog;
@@ -251,7 +252,7 @@ class LogViewModelTest {
     assertThat(status(facts, 50)).isEqualTo(LogMsg.ENTRY_NOT_ASKED);
     facts.requested("c1", question);
     assertThat(status(facts, 50)).isEqualTo(LogMsg.ENTRY_ASKED);
-    facts.completed("c1", new Outcome.Info("no answer yet"));
+    facts.completed("c1", new Outcome.Info(Phrase.verbatim("no answer yet")));
     assertThat(status(facts, 50)).isEqualTo(LogMsg.ENTRY_NO_ANSWER);
     assertThat(status(facts, 90)).isEqualTo(LogMsg.ENTRY_NOT_ASKED);
     assertThat(status(facts, 101)).isEqualTo(LogMsg.ENTRY_NOT_THERE);
