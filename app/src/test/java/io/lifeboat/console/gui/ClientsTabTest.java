@@ -13,7 +13,6 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.SampleDemo;
 import io.lifeboat.console.ui.kit.theme.Theme;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
@@ -23,8 +22,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What clients get, in the tab Last minute, on the traffic page and on the stage. */
 class ClientsTabTest extends GuiTest {
@@ -147,16 +144,6 @@ class ClientsTabTest extends GuiTest {
 
   private boolean hasScrollBar() {
     return find("clients").lookupAll(".scroll-bar").stream().anyMatch(Node::isVisible);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"dock", "bottom-right"})
-  void savedTrendsOpenClients(String deck) throws Exception {
-    onFx(() -> {
-      console().window().layout().selectPanels(Map.of(deck, "trends"));
-      return null;
-    });
-    assertThat(console().window().layout().selectedPanels()).containsEntry("dock", "clients");
   }
 
   @Test

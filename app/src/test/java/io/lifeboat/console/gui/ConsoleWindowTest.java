@@ -27,7 +27,6 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.text.Language;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import javafx.event.Event;
 import javafx.geometry.Bounds;
 import javafx.scene.AccessibleAction;
@@ -83,7 +82,7 @@ class ConsoleWindowTest extends GuiTest {
     Outcome failure =
         new Outcome.Fail(FailReason.BAD_ARGUMENT, Explanation.NO_SUCH_BACKUP.of("old", backups));
     CommandId id = new CommandId("c99");
-    cluster.tell(new Fact.CommandRequested(id, new VerifyBackup("old"), Actor.OPERATOR), id);
+    cluster.tell(new Fact.CommandRequested(id, new VerifyBackup("old"), Actor.OPERATOR, null), id);
     cluster.tell(new Fact.CommandCompleted(id, failure), id);
 
     await("the cause", () -> textOf("last-command").endsWith("there is no backup old …"));
@@ -95,7 +94,7 @@ class ConsoleWindowTest extends GuiTest {
   void footerKeepsOutcomeOfCommandWhoseNameDoesNotFit() throws Exception {
     CommandId id = new CommandId("c99");
     VerifyBackup verify = new VerifyBackup("W".repeat(200));
-    cluster.tell(new Fact.CommandRequested(id, verify, Actor.OPERATOR), id);
+    cluster.tell(new Fact.CommandRequested(id, verify, Actor.OPERATOR, null), id);
     cluster.tell(new Fact.CommandCompleted(id, Outcome.Ok.PLAIN), id);
 
     await("the outcome", () -> textOf("last-command").endsWith("done"));
@@ -583,37 +582,6 @@ class ConsoleWindowTest extends GuiTest {
       return null;
     });
     assertThat(onFx(() -> console().display().selected())).isEqualTo(NodeId.of(4));
-  }
-
-  @Test
-  void opensPanelsSavedByOlderVersion() throws Exception {
-    onFx(() -> {
-      console()
-          .window()
-          .layout()
-          .selectPanels(
-              Map.of(
-                  "centre",
-                  "links",
-                  "bottom-left",
-                  "trends",
-                  "bottom-right",
-                  "safety",
-                  "more-centre",
-                  "shown"));
-      return null;
-    });
-    assertThat(console().window().layout().selectedPanels())
-        .containsEntry("centre", "cluster")
-        .containsEntry("dock", "links");
-
-    onFx(() -> {
-      console().window().layout().selectPanels(Map.of("centre", "data", "bottom-right", "safety"));
-      return null;
-    });
-    assertThat(console().window().layout().selectedPanels())
-        .containsEntry("centre", "data")
-        .containsEntry("dock", "safety");
   }
 
   @Test

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.drill.play.SampleAttempts;
-import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.theme.Theme;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -34,15 +33,6 @@ class CourseInWindowTest extends WholeWindowTest {
     press(KeyCode.SPACE);
     click("incident-demonstrate");
     assertThat(departures).hasValue(1);
-  }
-
-  @Test
-  void storedPlaceOfIncidentsStillOpens() throws Exception {
-    openWithAllPages(new ScriptedCluster(5, true), 1280, 640);
-
-    FxThread.later(() -> console().window().open("incidents"));
-
-    await("all incidents", () -> isThere(LAST_INCIDENT) && isInside(find(LAST_INCIDENT)));
   }
 
   @Test

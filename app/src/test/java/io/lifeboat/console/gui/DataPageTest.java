@@ -16,10 +16,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.ui.kit.theme.Theme;
-import io.lifeboat.console.ui.shell.frame.WindowLayout;
 import io.lifeboat.console.ui.side.faults.FaultType;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
@@ -188,21 +186,6 @@ class DataPageTest extends GuiTest {
       size(width, 900);
       awaitFrames();
       assertThat(onFx(() -> Clipping.in(stage().getScene()))).as("at %d", width).isEmpty();
-    }
-  }
-
-  @Test
-  void oldPageNamesInPreferencesOpenTheirTabs() throws Exception {
-    WindowLayout layout = console().window().layout();
-    for (var name : Map.of("detection", "replicas", "logs", "log").entrySet()) {
-      click("show-cluster");
-      onFx(() -> {
-        layout.selectPanels(Map.of("centre", name.getKey()));
-        return null;
-      });
-      assertThat(onFx(layout::selectedPanels))
-          .containsEntry("centre", "data")
-          .containsEntry("data", name.getValue());
     }
   }
 

@@ -17,7 +17,6 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The failovers in the event log of the real window. */
@@ -101,43 +100,11 @@ class FailoverTest extends GuiTest {
 
   @Test
   void runningFailoverSaysWhatIsStillMissing() throws Exception {
-    cluster.tell(new Fact.NodeKilled(NodeId.of(2)));
+    cluster.tell(new Fact.NodeKilled(NodeId.of(2), null));
 
     await("a fourth", () -> sentences().getLast().endsWith("No new leader is elected yet."));
     openLast();
     assertThat(textOf("detail-explanation")).contains("another node won: not yet");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"failovers, events-page-failovers", "decisions, events-page-decisions"})
-  void oldNameOfPageLeadsToItsFilter(String name, String filter) throws Exception {
-    click("events-page-all");
-    click("show-clients");
-
-    onFx(() -> {
-      console().window().open(name);
-      return null;
-    });
-
-    await("the filter", () -> isThere(filter) && ((ToggleButton) find(filter)).isSelected());
-  }
-
-  @Test
-  void savedTabsOfOlderVersionsOpenTheirNewPlaces() throws Exception {
-    click("events-page-all");
-    click("show-clients");
-
-    onFx(() -> {
-      console()
-          .window()
-          .layout()
-          .selectPanels(Map.of("dock", "failovers", "degradation", "details"));
-      return null;
-    });
-
-    await("the failovers", () -> isThere("failover-spread"));
-    click("show-degradation");
-    await("the policy", () -> isThere("policy-page-in-force"));
   }
 
   @ParameterizedTest

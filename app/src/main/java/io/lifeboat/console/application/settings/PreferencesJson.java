@@ -152,7 +152,7 @@ final class PreferencesJson {
   private static Map<String, String> readSelectedTabs(ObjectReader tabs) {
     Map<String, String> decks = new TreeMap<>();
     tabs.shape().names().forEach(deck -> decks.put(deck, tabs.anyText(Property.anyText(deck))));
-    return decks;
+    return FormerTabs.upgrade(decks);
   }
 
   /** An object whose fields are named after the parts of the window. */

@@ -8,7 +8,6 @@ import io.lifeboat.console.ui.dock.alarms.AlarmListView;
 import io.lifeboat.console.ui.dock.alarms.AlarmOperator;
 import io.lifeboat.console.ui.dock.clients.ClientsPanel;
 import io.lifeboat.console.ui.dock.events.EventLogView;
-import io.lifeboat.console.ui.dock.events.EventTopic;
 import io.lifeboat.console.ui.dock.links.LinksPane;
 import io.lifeboat.console.ui.dock.safety.SafetyPanel;
 import io.lifeboat.console.ui.dock.timeline.TimelineChart;
@@ -94,9 +93,6 @@ public final class Dock {
     tabs.setBadge(ALARMS, "");
     Set<String> details = isTrainee ? Set.of(SAFETY) : Set.of(SAFETY, WindowLayout.LINKS);
     display.showsDetails().subscribe(all -> setUnlisted(all ? Set.of() : details));
-    panels.addPlace("trends", CLIENTS, () -> {}); // its name in 1.0.0
-    panels.addPlace("failovers", EVENTS, () -> events.showTopic(EventTopic.FAILOVERS));
-    panels.addPlace("decisions", EVENTS, () -> events.showTopic(EventTopic.DECISIONS));
   }
 
   private void setUnlisted(Set<String> ids) {

@@ -44,9 +44,6 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 final class DrillUiCoordinator {
   static final String PAGE = "drills";
 
-  /** Stored preferences and demonstrations may name this place. */
-  private static final String INCIDENTS = "incidents";
-
   private final DrillController drills;
   private final Panels panels;
   private final Display display;
@@ -106,7 +103,7 @@ final class DrillUiCoordinator {
     if (role instanceof WindowRole.TeamMember) {
       return page;
     }
-    panels.addPlace(INCIDENTS, PAGE, this::showIncidents);
+
     return page.withShortcut(IncidentMsg.PAGE, this::showIncidents)
         .withShortcut(DrillMsg.PAGE_EDITOR, () -> open(DrillPane.Page.EDITOR));
   }

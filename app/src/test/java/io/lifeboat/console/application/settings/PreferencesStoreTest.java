@@ -46,7 +46,7 @@ class PreferencesStoreTest {
             .withWindow(new WindowBounds(-8, 10.5, 1440, 900, true))
             .withDividers("main", List.of(0.25, 0.75))
             .withView(true, Set.of("recordings"))
-            .withSelectedTab("centre", "logs");
+            .withSelectedTab("centre", "data");
     store.save(Preferences.defaults(Locale.ENGLISH));
     store.save(chosen);
     assertThat(store.load(Locale.ENGLISH)).isEqualTo(new PreferencesStore.LoadResult(chosen, null));

@@ -302,7 +302,7 @@ public final class EventLogView extends BorderPane implements Foldable {
     return sign;
   }
 
-  public void showTopic(EventTopic topic) {
+  private void showTopic(EventTopic topic) {
     topics.select(topic);
   }
 

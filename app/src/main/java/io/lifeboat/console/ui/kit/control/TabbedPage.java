@@ -24,15 +24,10 @@ public final class TabbedPage {
 
   /** The name and the title of a tab. */
   public interface Tab {
-    /** Its name in preferences and demonstrations. */
+    /** Its name in preferences. */
     String id();
 
     MessageKey title();
-
-    /** Its id, and the names that its content had in older versions. */
-    default List<String> names() {
-      return List.of(id());
-    }
   }
 
   public TabbedPage(String id, Display display, I18n i18n) {
@@ -68,10 +63,10 @@ public final class TabbedPage {
     });
     place.sceneProperty().addListener((o, was, is) -> show(display.shown()));
     tabs.add(tab.id(), i18n.bind(tab.title()), place);
-    tab.names().forEach(name -> places.put(name, () -> tabs.select(tab.id())));
+    places.put(tab.id(), () -> tabs.select(tab.id()));
   }
 
-  /** What opens each tab, by its names. */
+  /** What opens each tab, by its id. */
   public Map<String, Runnable> places() {
     return Map.copyOf(places);
   }

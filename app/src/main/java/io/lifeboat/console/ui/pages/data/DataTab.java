@@ -4,7 +4,6 @@ import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.ui.kit.control.TabbedPage;
 import io.lifeboat.console.ui.kit.i18n.DetectionPanelMsg;
-import java.util.List;
 import java.util.Locale;
 
 /** The tabs of the Data page, in their order. */
@@ -26,14 +25,5 @@ public enum DataTab implements TabbedPage.Tab {
   @Override
   public MessageKey title() {
     return TITLES.key(this);
-  }
-
-  @Override
-  public List<String> names() {
-    return switch (this) {
-      case REPLICAS -> List.of(id(), "detection");
-      case LOG -> List.of(id(), "logs");
-      case FILES, BACKUPS, LAB -> List.of(id());
-    };
   }
 }

@@ -2,7 +2,6 @@ package io.lifeboat.console.ui.pages.degradation;
 
 import io.lifeboat.console.ui.kit.control.TabbedPage;
 import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
-import java.util.List;
 import java.util.Locale;
 
 /** The tabs of the Degradation page, in their order. */
@@ -24,10 +23,5 @@ public enum DegradationTab implements TabbedPage.Tab {
   @Override
   public DegradationPanelMsg title() {
     return title;
-  }
-
-  @Override
-  public List<String> names() {
-    return List.of(id(), this == POLICIES ? "details" : "load");
   }
 }

@@ -9,11 +9,8 @@ public record WindowLayout(WorkspaceLayout workspace, Panels panels) {
   public static final String SIDE = "side";
   public static final String DOCK = "dock";
 
-  /** A tab of the dock. Older versions saved it as a page. */
+  /** A tab of the dock. */
   public static final String LINKS = "links";
-
-  /** Older versions had two tab groups in the place of the dock. This was the larger one. */
-  private static final String OLD_DOCK = "bottom-right";
 
   /** The position of the divider above the dock, from 0 to 1. */
   public double dockDivider() {
@@ -44,12 +41,6 @@ public record WindowLayout(WorkspaceLayout workspace, Panels panels) {
 
   /** Restores the user's selection in each deck. */
   public void selectPanels(Map<String, String> chosen) {
-    if (chosen.containsKey(OLD_DOCK)) {
-      panels.restoreSelection(Map.of(DOCK, chosen.get(OLD_DOCK)));
-    }
     panels.restoreSelection(chosen);
-    if (LINKS.equals(chosen.get(PAGES))) {
-      panels.restoreSelection(Map.of(DOCK, LINKS));
-    }
   }
 }
