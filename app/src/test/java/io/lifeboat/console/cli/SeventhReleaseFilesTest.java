@@ -55,7 +55,8 @@ class SeventhReleaseFilesTest {
 
     assertThat(report.findValue("facts").asInt()).isEqualTo(1813);
     assertThat(report.get("commands").toString())
-        .contains("skew n2’s clock by 60 s", "a stranger connect to n3", "replace n4’s key", "kill");
+        .contains(
+            "skew n2’s clock by 60 s", "a stranger connect to n3", "replace n4’s key", "kill");
   }
 
   @Test

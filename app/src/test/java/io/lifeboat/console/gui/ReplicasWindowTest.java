@@ -203,7 +203,7 @@ class ReplicasWindowTest extends GuiTest {
     await("no difference", () -> state().detection().difference() == null);
 
     give(new OperatorCommand.BackUp());
-    give(new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP));
+    give(new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP, null));
     await("no answer about replaced data", () -> textOf("hand-answer").isEmpty());
   }
 

@@ -133,14 +133,16 @@ public record ServiceAccount(
         0,
         totals.refused(),
         totals.failed(),
-        totals.notKnown());
+        totals.notKnown(),
+        null);
   }
 
   private static List<DueRequests> byEndTime(List<ClassFigures> classes, long atMicros) {
     long slotMs = DueRequests.slotMsOf(atMicros - SLOT_MICROS / 2);
     return classes.stream()
         .filter(each -> each.kind() != RequestKind.ADMIN && each.ended() > 0)
-        .map(each -> new DueRequests(slotMs, each.priority(), counts(each), Latencies.NONE))
+        .map(each ->
+            new DueRequests(slotMs, each.priority(), counts(each), Latencies.NONE, null, null))
         .toList();
   }
 

@@ -17,8 +17,4 @@ public record ClientSummary(
   public ClientSummary {
     priorities = List.copyOf(priorities);
   }
-
-  public ClientSummary(ReadAudit reads, List<PriorityFigures> priorities) {
-    this(reads, priorities, null);
-  }
 }

@@ -343,11 +343,7 @@ public sealed interface NemesisCommand extends Command {
 
     /** An overload by patient clients. */
     public Overload(double factor, long durationMs) {
-      this(factor, durationMs, null);
-    }
-
-    public Overload(double factor, long durationMs, @Nullable RetryMode retries) {
-      this(factor, durationMs, retries, null);
+      this(factor, durationMs, null, null);
     }
 
     /** In simple requests. A shop sends fewer, because a search counts as several. */
@@ -422,9 +418,6 @@ public sealed interface NemesisCommand extends Command {
       boolean evenIfLast,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String initial)
       implements Inject {
-    public ChangeState(NodeId node, String key, boolean evenIfLast) {
-      this(node, key, evenIfLast, null);
-    }
 
     /** Turns a price of 100 into 900. The load never overwrites that key. */
     public static ChangeState ofPrice(NodeId node, boolean evenIfLast) {
@@ -439,11 +432,7 @@ public sealed interface NemesisCommand extends Command {
    */
   @JsonTypeName("apply-wrongly")
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  record ApplyWrongly(NodeId node, boolean evenIfLast, @Nullable String key) implements Inject {
-    public ApplyWrongly(NodeId node, boolean evenIfLast) {
-      this(node, evenIfLast, null);
-    }
-  }
+  record ApplyWrongly(NodeId node, boolean evenIfLast, @Nullable String key) implements Inject {}
 
   /** Reverts one active fault by its id in the ledger ("f3"). */
   @JsonTypeName("revert")

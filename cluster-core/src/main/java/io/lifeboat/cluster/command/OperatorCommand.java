@@ -208,9 +208,6 @@ public sealed interface OperatorCommand extends Command {
   record RestoreBackup(
       String name, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean overwrite)
       implements OperatorCommand {
-    public RestoreBackup(String name) {
-      this(name, null);
-    }
 
     /** If not, the cluster must be empty. */
     public boolean replacesData() {

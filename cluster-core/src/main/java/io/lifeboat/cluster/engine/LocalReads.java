@@ -47,7 +47,7 @@ public final class LocalReads {
     }
     return KeyValueCodec.isRefusal(answer)
         ? new OperationResult.Fail(OperationResult.Reason.DAMAGED)
-        : new OperationResult.Stale(KeyValueCodec.decodeResult(answer), node);
+        : new OperationResult.Stale(KeyValueCodec.decodeResult(answer), node, 0);
   }
 
   private static byte[] handleRead(byte[] key, Replica replica, BooleanSupplier isLoaded) {

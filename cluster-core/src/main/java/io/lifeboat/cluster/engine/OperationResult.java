@@ -24,11 +24,7 @@ public sealed interface OperationResult {
    * @param entry the value on that replica; null for an absent key
    * @param ageMs how long ago the replica was last known to be current; 0 if that was not measured
    */
-  record Stale(@Nullable Versioned entry, NodeId node, long ageMs) implements OperationResult {
-    public Stale(@Nullable Versioned entry, NodeId node) {
-      this(entry, node, 0);
-    }
-  }
+  record Stale(@Nullable Versioned entry, NodeId node, long ageMs) implements OperationResult {}
 
   /**
    * The operation certainly had no effect.

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Who runs, who votes, who leads, which links work and which copies are suspect: an immutable fold
- * of facts (decision 35). It is in this package because {@link FailoverTracker} needs it, and is no
- * part of the released interface.
+ * of facts (decision 35). It is in this package because {@link FailoverTracker} needs it.
  *
  * @param nodes all nodes of the run, including removed ones
  * @param elected null before the first election of a history

@@ -26,19 +26,6 @@ public record ClassFigures(
     long notKnown,
     @Nullable Long arrived) {
 
-  /** Figures without a count of arrivals. */
-  public ClassFigures(
-      RequestKind kind,
-      RequestPriority priority,
-      long full,
-      long stale,
-      long queued,
-      long refused,
-      long failed,
-      long notKnown) {
-    this(kind, priority, full, stale, queued, refused, failed, notKnown, null);
-  }
-
   /** How many requests ended in the period, in whatever way. */
   public long ended() {
     return full + stale + refused + failed + notKnown;

@@ -24,12 +24,6 @@ public record DueRequests(
     @Nullable Long staleMs) {
   public static final long SLOT_MS = 250;
 
-  /** A report on all kinds of requests. */
-  public DueRequests(
-      long slotMs, RequestPriority priority, RequestCounts counts, Latencies latencies) {
-    this(slotMs, priority, counts, latencies, null, null);
-  }
-
   /** The slot that contains this time. */
   public static long slotMsOf(long atMicros) {
     return Math.floorDiv(atMicros, SLOT_MS * 1_000) * SLOT_MS;

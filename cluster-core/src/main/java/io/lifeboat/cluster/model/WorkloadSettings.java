@@ -25,7 +25,7 @@ public record WorkloadSettings(
   public static final int MAX_RATE = 5_000;
 
   /** A low rate, so that an idle console costs little. */
-  public static final WorkloadSettings DEFAULT = new WorkloadSettings(true, 50, 50, 100, 64);
+  public static final WorkloadSettings DEFAULT = new WorkloadSettings(true, 50, 50, 100, 64, null);
 
   /** The load of a console that no file has set up. Its writes are the checkouts. */
   public static final WorkloadSettings SHOP = DEFAULT.withWritePercent(30).withMix(RequestMix.SHOP);
@@ -48,12 +48,6 @@ public record WorkloadSettings(
       throw new IllegalArgumentException(
           name + " must be from " + least + " to " + most + ", not " + value);
     }
-  }
-
-  /** Settings with normal priority and linearizable reads only. */
-  public WorkloadSettings(
-      boolean enabled, int operationsPerSecond, int writePercent, int keys, int valueBytes) {
-    this(enabled, operationsPerSecond, writePercent, keys, valueBytes, null);
   }
 
   public WorkloadSettings withEnabled(boolean on) {

@@ -204,7 +204,8 @@ final class ClusterConductor implements AutoCloseable {
   // The audit
 
   ClientSummary clientSummary() {
-    return new ClientSummary(components.writes.readAudit(), components.gateway.priorityFigures());
+    return new ClientSummary(
+        components.writes.readAudit(), components.gateway.priorityFigures(), null);
   }
 
   CompletableFuture<WriteAudit> auditWrites() {

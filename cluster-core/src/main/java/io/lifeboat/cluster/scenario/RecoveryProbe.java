@@ -134,7 +134,7 @@ final class RecoveryProbe implements AutoCloseable {
                 .formatted(waitedMs, leader)
             + (away.isEmpty() ? "" : " " + list(away, "was", "were") + " down or isolated.");
     return new RecoveryResult(
-        RecoveryResult.Stage.RECOVERED, evidence, false, waitedMs, delays.totalMs());
+        RecoveryResult.Stage.RECOVERED, evidence, false, waitedMs, delays.totalMs(), false);
   }
 
   private RecoveryResult failureResult(

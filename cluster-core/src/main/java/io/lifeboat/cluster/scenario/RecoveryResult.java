@@ -21,10 +21,6 @@ public record RecoveryResult(
     long waitedMs,
     long threadsLateMs,
     boolean saturated) {
-  public RecoveryResult(
-      Stage reached, String evidence, boolean explained, long waitedMs, long threadsLateMs) {
-    this(reached, evidence, explained, waitedMs, threadsLateMs, false);
-  }
 
   /** How far the cluster came. */
   public enum Stage {

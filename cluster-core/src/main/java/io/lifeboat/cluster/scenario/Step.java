@@ -25,21 +25,6 @@ public record Step(
     @Nullable ExpectedValue expectValue,
     @Nullable Trigger when) {
 
-  /** A step that waits for no event. */
-  public Step(
-      long atMs,
-      String word,
-      StepAction action,
-      Expectation expect,
-      @Nullable ExpectedValue expectValue) {
-    this(atMs, word, action, expect, expectValue, null);
-  }
-
-  /** A step without an expected value. */
-  public Step(long atMs, String word, StepAction action, Expectation expect) {
-    this(atMs, word, action, expect, null);
-  }
-
   /**
    * The expected value of a read.
    *

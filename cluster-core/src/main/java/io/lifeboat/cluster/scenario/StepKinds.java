@@ -106,7 +106,7 @@ public final class StepKinds {
       case "change-state" -> DescribedSteps.of(command, KEY, step -> parseKey(step, ""));
       case "apply-wrongly" -> DescribedSteps.of(command, KEY, step -> parseKey(step, null));
       case "verify-backup" -> backupKind(OperatorCommand.VerifyBackup::new);
-      case "restore" -> backupKind(OperatorCommand.RestoreBackup::new);
+      case "restore" -> backupKind(name -> new OperatorCommand.RestoreBackup(name, null));
       case "revert" -> new Kind(List.of(STEP), StepKinds::parseRevert);
       case "heal-all" ->
           DescribedSteps.of(

@@ -33,20 +33,9 @@ public record Variant(
     strategies = Set.copyOf(strategies);
   }
 
-  /** A variant with the usual engine of an algorithm. */
-  public Variant(
-      String name, ToleranceLevel level, Set<Strategy> strategies, @Nullable Algorithm algorithm) {
-    this(name, level, strategies, algorithm, null);
-  }
-
-  /** A variant with the algorithm of the scenario. */
-  public Variant(String name, ToleranceLevel level, Set<Strategy> strategies) {
-    this(name, level, strategies, null);
-  }
-
   /** The cluster of a scenario at this level, with this algorithm. */
   public static Variant of(Algorithm algorithm, ToleranceLevel level) {
-    return new Variant(algorithm.word(), level, level.strategies(), algorithm);
+    return new Variant(algorithm.word(), level, level.strategies(), algorithm, null);
   }
 
   /** The cluster of a scenario at this level, on this engine. */
@@ -56,7 +45,7 @@ public record Variant(
 
   /** The variant for a tolerance level. */
   public static Variant of(ToleranceLevel level) {
-    return new Variant(lowerCaseName(level), level, level.strategies());
+    return new Variant(lowerCaseName(level), level, level.strategies(), null, null);
   }
 
   /** The nodes and switches of the level <em>low</em>, with these strategies. */
@@ -68,7 +57,7 @@ public record Variant(
                 .filter(strategies::contains)
                 .map(Variant::lowerCaseName)
                 .collect(Collectors.joining("+"));
-    return new Variant(name, ToleranceLevel.LOW, strategies);
+    return new Variant(name, ToleranceLevel.LOW, strategies, null, null);
   }
 
   /**

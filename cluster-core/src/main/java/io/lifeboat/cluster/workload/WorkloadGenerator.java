@@ -141,11 +141,7 @@ public final class WorkloadGenerator {
    */
   public record ExtraLoad(
       int extraPerSecond, int hotPercent, int overloadPerSecond, @Nullable Integer searchPercent) {
-    public static final ExtraLoad NONE = new ExtraLoad(0, 0, 0);
-
-    public ExtraLoad(int extraPerSecond, int hotPercent, int overloadPerSecond) {
-      this(extraPerSecond, hotPercent, overloadPerSecond, null);
-    }
+    public static final ExtraLoad NONE = new ExtraLoad(0, 0, 0, null);
   }
 
   /** The number of operations that faults have added so far. */

@@ -22,15 +22,22 @@ import org.junit.jupiter.api.Test;
 class ServiceAccountTest {
   private static DueRequests served(long slot) {
     return new DueRequests(
-        slot * DueRequests.SLOT_MS, NORMAL, new RequestCounts(1, 1, 0, 0, 0, 0, 0), Latencies.NONE);
+        slot * DueRequests.SLOT_MS,
+        NORMAL,
+        new RequestCounts(1, 1, 0, 0, 0, 0, 0),
+        Latencies.NONE,
+        null,
+        null);
   }
 
   @Test
   void timeoutBelongsToTimeAtWhichRequestWasDue() {
     DueRequests due =
-        new DueRequests(1_000, CRITICAL, new RequestCounts(5, 0, 0, 0, 0, 0, 0), Latencies.NONE);
+        new DueRequests(
+            1_000, CRITICAL, new RequestCounts(5, 0, 0, 0, 0, 0, 0), Latencies.NONE, null, null);
     DueRequests ended =
-        new DueRequests(1_000, CRITICAL, new RequestCounts(0, 0, 0, 0, 0, 5, 0), Latencies.NONE);
+        new DueRequests(
+            1_000, CRITICAL, new RequestCounts(0, 0, 0, 0, 0, 5, 0), Latencies.NONE, null, null);
     assertThat(accountOf(List.of(due)).total().counts().open()).isEqualTo(5);
 
     ServiceAccount account = accountOf(List.of(due, served(24), ended));
@@ -72,9 +79,9 @@ class ServiceAccountTest {
   void olderRecordingShowsWhatItHas() {
     List<ClassFigures> classes =
         List.of(
-            new ClassFigures(RequestKind.LINEARIZABLE_READ, NORMAL, 1, 2, 9, 3, 4, 5),
-            new ClassFigures(RequestKind.LOCAL_READ, NORMAL, 0, 10, 0, 0, 0, 0),
-            new ClassFigures(RequestKind.ADMIN, NORMAL, 7, 0, 0, 0, 0, 0));
+            new ClassFigures(RequestKind.LINEARIZABLE_READ, NORMAL, 1, 2, 9, 3, 4, 5, null),
+            new ClassFigures(RequestKind.LOCAL_READ, NORMAL, 0, 10, 0, 0, 0, 0, null),
+            new ClassFigures(RequestKind.ADMIN, NORMAL, 7, 0, 0, 0, 0, 0, null));
 
     ServiceAccount account =
         ServiceAccount.EMPTY.next(
@@ -93,7 +100,7 @@ class ServiceAccountTest {
     Fact classes =
         new Fact.GatewayFigures(
             250,
-            List.of(new ClassFigures(RequestKind.WRITE, NORMAL, 5, 0, 0, 1, 0, 0)),
+            List.of(new ClassFigures(RequestKind.WRITE, NORMAL, 5, 0, 0, 1, 0, 0, null)),
             List.of(),
             AccountSamples.BREAKER,
             0,
@@ -127,7 +134,10 @@ class ServiceAccountTest {
         new Latencies(Map.of(Latencies.bucketMs(limit), 7L, Latencies.bucketMs(limit + 1), 3L));
     RequestCounts counts = new RequestCounts(10, 10, 0, 0, 0, 0, 0);
 
-    assertThat(accountOf(List.of(new DueRequests(0, NORMAL, counts, latencies))).total().late())
+    assertThat(
+            accountOf(List.of(new DueRequests(0, NORMAL, counts, latencies, null, null)))
+                .total()
+                .late())
         .isEqualTo(3);
     assertThat(accountOf(List.of(served(0))).total().late()).isZero();
   }

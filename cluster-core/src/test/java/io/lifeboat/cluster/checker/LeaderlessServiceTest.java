@@ -33,7 +33,7 @@ class LeaderlessServiceTest {
   private static ClassFigures figures(
       RequestKind kind, long full, long stale, long refused, long failed, long notKnown) {
     return new ClassFigures(
-        kind, RequestPriority.NORMAL, full, stale, 99, refused, failed, notKnown);
+        kind, RequestPriority.NORMAL, full, stale, 99, refused, failed, notKnown, null);
   }
 
   private static Fact period(ClassFigures... classes) {

@@ -76,7 +76,7 @@ class CommandKindTest {
     assertThat(error(new NemesisCommand.SlowClient(0, 60_001, 0)))
         .contains("jitterMs must be from 0 to 60000");
     assertThat(error(new NemesisCommand.Overload(Double.NaN, 0)))
-        .contains("factor is not in the range from 0.5 to 4");
+        .contains("factor must be from 0.5 to 4");
     assertThat(error(new SwitchCommand.ChooseLevel(null, "Ada", "", 0L, false))).isPresent();
     assertThat(error(new SwitchCommand.ChooseLevel(null, "Ada", "", null, false))).isEmpty();
   }

@@ -106,9 +106,9 @@ final class DamageSamples {
         new OperatorCommand.RepairRecords(N2),
         new OperatorCommand.BackUp(),
         new OperatorCommand.VerifyBackup("backup-1"),
-        new OperatorCommand.RestoreBackup("backup-1"),
+        new OperatorCommand.RestoreBackup("backup-1", null),
         new NemesisCommand.DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, false),
-        new NemesisCommand.ChangeState(N3, "k7", false),
-        new NemesisCommand.ApplyWrongly(N3, true));
+        new NemesisCommand.ChangeState(N3, "k7", false, null),
+        new NemesisCommand.ApplyWrongly(N3, true, null));
   }
 }

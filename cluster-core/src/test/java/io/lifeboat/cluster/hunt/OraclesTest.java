@@ -464,7 +464,8 @@ class OraclesTest {
     RequestCounts counts =
         new RequestCounts(10, 10 - refused - notKnown, 0, refused, 0, notKnown, 0);
     for (int slot = 0; slot < 4 * seconds; slot++) {
-      DueRequests due = new DueRequests(now() / 1_000, priority, counts, Latencies.NONE);
+      DueRequests due =
+          new DueRequests(now() / 1_000, priority, counts, Latencies.NONE, null, null);
       add(
           new Fact.GatewayFigures(
               250, List.of(), List.of(), CLOSED, 0, 0, 0, 0, List.of(due), null, null));

@@ -183,7 +183,7 @@ public class FaultsTest {
 
   @Test
   void enginesOfferAFaultByTheCapabilitiesThatItNeeds() {
-    Command command = new NemesisCommand.ApplyWrongly(N2, false);
+    Command command = new NemesisCommand.ApplyWrongly(N2, false, null);
 
     assertThat(NotOffered.by(EngineKind.ATOMIX, command)).isEmpty();
     assertThat(NotOffered.by(EngineKind.PAXOS, command)).isEmpty();

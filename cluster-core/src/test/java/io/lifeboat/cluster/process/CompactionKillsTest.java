@@ -44,7 +44,7 @@ class CompactionKillsTest {
             Driven.three()
                 .withHosting(Hosting.PROCESSES)
                 .withDataDirectory(data)
-                .withWorkload(new WorkloadSettings(true, 300, 100, 100, 1_024)))) {
+                .withWorkload(new WorkloadSettings(true, 300, 100, 100, 1_024, null)))) {
       for (int kill = 0; kill < KILLS; kill++) {
         NodeId node = NodeId.of(1 + random.nextInt(3));
         killAfterFileOperation(driven, node, 1 + random.nextInt(6), () -> {});

@@ -129,7 +129,7 @@ class EveryCommandTest {
     give(OperatorCommand.CompareReplicas::new);
     give(() -> new OperatorCommand.FindKeys("k"));
     give(OperatorCommand.BackUp::new);
-    give(() -> new OperatorCommand.RestoreBackup("latest"));
+    give(() -> new OperatorCommand.RestoreBackup("latest", null));
     give(() -> new SwitchCommand.ChooseLevel(ServiceLevel.NORMAL, "test", "", null, false));
     give(() -> new SwitchCommand.SetSwitch(SwitchName.VOTE_GUARD, true));
   }
@@ -154,7 +154,7 @@ class EveryCommandTest {
 
   private void damage() {
     NodeId node = run.follower();
-    inject(() -> new NemesisCommand.ChangeState(node, "k", false));
+    inject(() -> new NemesisCommand.ChangeState(node, "k", false, null));
     run.outcome(new OperatorCommand.CompareReplicas());
     run.facts.await(Fact.DamageFound.class, f -> f.node().equals(node));
     give(() -> new OperatorCommand.RebuildNode(node));

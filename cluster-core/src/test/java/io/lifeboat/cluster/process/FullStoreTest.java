@@ -116,7 +116,7 @@ class FullStoreTest {
   }
 
   private static void repairWrongValue(Driven run, String key) {
-    run.eventually(() -> new NemesisCommand.ChangeState(N2, key, false));
+    run.eventually(() -> new NemesisCommand.ChangeState(N2, key, false, null));
     run.outcome(new OperatorCommand.CompareReplicas());
     run.facts.await(
         Fact.KeysDiffer.class, differ -> differ.differences().getFirst().key().equals(key));

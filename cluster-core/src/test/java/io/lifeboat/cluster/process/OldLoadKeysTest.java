@@ -44,7 +44,7 @@ class OldLoadKeysTest {
         Driven.three()
             .withEngine(engine)
             .withDataDirectory(data)
-            .withWorkload(new WorkloadSettings(true, 100, 100, LOAD_KEYS, 100));
+            .withWorkload(new WorkloadSettings(true, 100, 100, LOAD_KEYS, 100, null));
     Map<String, String> own =
         new HashMap<>(Map.of("run-book", LOAD_VALUE, "run-20260101/k1", LOAD_VALUE));
     // More than one page of keys that stay, in front of the load's.

@@ -65,7 +65,7 @@ class ChangedMemoryClusterTest {
 
   @Test
   void newLeaderServesClientWhileCorruptLeaderServesNone() throws Exception {
-    ask(new NemesisCommand.ChangeState(leader, "key", false));
+    ask(new NemesisCommand.ChangeState(leader, "key", false, null));
     assertThat(ask(new OperatorCommand.ClientRead("key", null)).detail()).startsWith("value (");
     assertTold(leader);
     assertThat(watch.awaitLeaderAfter(termOf(leader)).node()).isNotEqualTo(leader);
@@ -83,7 +83,7 @@ class ChangedMemoryClusterTest {
   @Test
   void writeOnCorruptEntryUsesIntactStateAndRebuildsReplica() throws Exception {
     ask(new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, true));
-    ask(new NemesisCommand.ChangeState(leader, "key", false));
+    ask(new NemesisCommand.ChangeState(leader, "key", false, null));
     assertThat(ask(new OperatorCommand.ClientWrite("key", "next"))).isInstanceOf(Outcome.Ok.class);
     assertTold(leader);
     watch.await(
@@ -102,7 +102,7 @@ class ChangedMemoryClusterTest {
         .atMost(Duration.ofMinutes(1))
         .until(() ->
             ask(new OperatorCommand.LocalRead(follower, "key")).detail().startsWith("value ("));
-    ask(new NemesisCommand.ChangeState(follower, "key", false));
+    ask(new NemesisCommand.ChangeState(follower, "key", false, null));
     assertThat(ask(new OperatorCommand.LocalRead(follower, "key")))
         .isInstanceOf(Outcome.Fail.class);
     assertTold(follower);
@@ -115,7 +115,7 @@ class ChangedMemoryClusterTest {
   void readsAndBackupsNeverExposeCorruptValueWithoutIntactReplica() throws Exception {
     cluster.close();
     begin(1);
-    ask(new NemesisCommand.ChangeState(leader, "key", true));
+    ask(new NemesisCommand.ChangeState(leader, "key", true, null));
     assertThat(ask(new OperatorCommand.BackUp()))
         .isInstanceOfSatisfying(
             Outcome.Fail.class, fail -> assertThat(fail.reason()).isEqualTo(FailReason.UNSAFE));

@@ -151,7 +151,8 @@ final class DamageRun {
 
   Result run() throws Exception {
     WorkloadSettings load =
-        new WorkloadSettings(true, 200, 80, 200, damage == FileDamage.CORRUPT_SNAPSHOT ? 800 : 200);
+        new WorkloadSettings(
+            true, 200, 80, 200, damage == FileDamage.CORRUPT_SNAPSHOT ? 800 : 200, null);
     ClusterConfig config =
         ClusterConfig.defaults(seed)
             .withSize(size)

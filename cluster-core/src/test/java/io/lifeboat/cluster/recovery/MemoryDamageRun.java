@@ -124,7 +124,7 @@ final class MemoryDamageRun {
         ClusterConfig.defaults(seed)
             .withSize(size)
             .withDataDirectory(directory)
-            .withWorkload(new WorkloadSettings(true, 200, 60, 200, 60));
+            .withWorkload(new WorkloadSettings(true, 200, 60, 200, 60, null));
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
       FactWatch watch = new FactWatch(cluster);
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
@@ -142,7 +142,7 @@ final class MemoryDamageRun {
       throws Exception {
     long before = watch.lastSequence();
     if (silent) {
-      submit(cluster, new NemesisCommand.ChangeState(node, "", false));
+      submit(cluster, new NemesisCommand.ChangeState(node, "", false, null));
     } else {
       submit(cluster, new NemesisCommand.ApplyWrongly(node, false, MISAPPLIED_KEY));
       submit(cluster, new OperatorCommand.ClientWrite(MISAPPLIED_KEY, "1250"));

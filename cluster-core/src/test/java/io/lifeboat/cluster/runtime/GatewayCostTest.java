@@ -115,7 +115,8 @@ class GatewayCostTest {
   @Test
   void policyLimitsAndRetriesAddLittleOverhead() throws Exception {
     WorkloadSettings load =
-        new WorkloadSettings(true, RATE, 50, 1_000, 100).withMix(new RequestMix(100, 0, 0, 0));
+        new WorkloadSettings(true, RATE, 50, 1_000, 100, null)
+            .withMix(new RequestMix(100, 0, 0, 0));
     ClusterConfig config =
         ClusterConfig.defaults(SEED)
             .withSize(3)

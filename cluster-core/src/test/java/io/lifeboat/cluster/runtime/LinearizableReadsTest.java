@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 class LinearizableReadsTest {
   private static final Logger LOG = LoggerFactory.getLogger(LinearizableReadsTest.class);
   private static final int STEPS = 8;
-  private static final WorkloadSettings ONE_KEY = new WorkloadSettings(true, 100, 30, 1, 64);
+  private static final WorkloadSettings ONE_KEY = new WorkloadSettings(true, 100, 30, 1, 64, null);
 
   @Test
   void readsNeverMissAcknowledgedWrites() throws Exception {

@@ -30,7 +30,7 @@ class StateClusterTest {
   private static final long SEED = 20_261_123;
   private static final int KEYS = 40;
   private static final WorkloadSettings ONLY_WRITES =
-      new WorkloadSettings(true, 1_000, 100, 200, 32);
+      new WorkloadSettings(true, 1_000, 100, 200, 32, null);
 
   @Test
   void detectsInMemoryCorruptionAndReportsKey() throws Exception {
@@ -43,15 +43,17 @@ class StateClusterTest {
           .isInstanceOf(Outcome.Ok.class);
       Fact.ReplicasAgree agree = watch.await(Fact.ReplicasAgree.class, f -> f.nodes().size() == 3);
 
-      assertThat(ask(cluster, new NemesisCommand.ChangeState(leader, "no such key", false)))
+      assertThat(ask(cluster, new NemesisCommand.ChangeState(leader, "no such key", false, null)))
           .isInstanceOf(Outcome.Fail.class);
-      ask(cluster, new NemesisCommand.ChangeState(leader, "", false));
+      ask(cluster, new NemesisCommand.ChangeState(leader, "", false, null));
       Fact.FaultChanged verified =
           watch.await(
               Fact.FaultChanged.class,
               f -> f.fault() == FaultKind.STATE && f.phase() == FaultPhase.VERIFIED);
       Outcome second =
-          ask(cluster, new NemesisCommand.ChangeState(FactWatch.otherThan(leader, 3), "", false));
+          ask(
+              cluster,
+              new NemesisCommand.ChangeState(FactWatch.otherThan(leader, 3), "", false, null));
       assertThat(second)
           .as("two of three would be damaged")
           .isInstanceOfSatisfying(
@@ -94,7 +96,7 @@ class StateClusterTest {
       ask(cluster, new OperatorCommand.CompareReplicas());
       watch.await(Fact.ReplicasAgree.class, f -> f.nodes().contains(wrong)); // it is up to date
 
-      assertThat(ask(cluster, new NemesisCommand.ApplyWrongly(wrong, false)))
+      assertThat(ask(cluster, new NemesisCommand.ApplyWrongly(wrong, false, null)))
           .isInstanceOf(Outcome.Ok.class);
       write(cluster, "k7", "another value");
       Fact.FaultChanged verified =
@@ -148,7 +150,7 @@ class StateClusterTest {
       write(cluster, KEYS);
       write(cluster, "k3", "x".repeat(20_000));
       write(cluster, "k4", "y".repeat(20_000));
-      ask(cluster, new NemesisCommand.ChangeState(NodeId.of(1), "k2", false));
+      ask(cluster, new NemesisCommand.ChangeState(NodeId.of(1), "k2", false, null));
 
       assertThat(ask(cluster, new OperatorCommand.BackUp())).isInstanceOf(Outcome.Ok.class);
       BackupInfo info = watch.await(Fact.BackupWritten.class, f -> true).backup();
@@ -156,7 +158,7 @@ class StateClusterTest {
       backup = files.resolve("a").resolve("backups").resolve(info.name());
       assertThat(ask(cluster, new OperatorCommand.VerifyBackup(info.name())))
           .isInstanceOf(Outcome.Ok.class);
-      assertThat(ask(cluster, new OperatorCommand.RestoreBackup(info.name())))
+      assertThat(ask(cluster, new OperatorCommand.RestoreBackup(info.name(), null)))
           .as("into a cluster that holds something")
           .isInstanceOfSatisfying(
               Outcome.Fail.class,
@@ -174,7 +176,7 @@ class StateClusterTest {
     Files.write(entries, damaged);
     try (EmbeddedCluster fresh = new EmbeddedCluster(quiet())) {
       FactWatch watch = started(fresh);
-      assertThat(ask(fresh, new OperatorCommand.RestoreBackup(backup.toString())))
+      assertThat(ask(fresh, new OperatorCommand.RestoreBackup(backup.toString(), null)))
           .isInstanceOfSatisfying(
               Outcome.Fail.class,
               fail -> {
@@ -185,7 +187,7 @@ class StateClusterTest {
           .startsWith("entries-0001.jsonl ");
 
       Files.write(entries, sound);
-      assertThat(ask(fresh, new OperatorCommand.RestoreBackup(backup.toString())))
+      assertThat(ask(fresh, new OperatorCommand.RestoreBackup(backup.toString(), null)))
           .isInstanceOf(Outcome.Ok.class);
       Fact.BackupRestored restored = watch.await(Fact.BackupRestored.class, f -> true);
       assertThat(restored.backup().keys()).isEqualTo(KEYS);
@@ -203,7 +205,7 @@ class StateClusterTest {
       ask(fresh, new OperatorCommand.BackUp());
       write(fresh, "k5", "written after the backup");
       write(fresh, "after", "the backup");
-      assertThat(ask(fresh, new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP)))
+      assertThat(ask(fresh, new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP, null)))
           .isInstanceOf(Outcome.Ok.class);
       assertThat(ask(fresh, new OperatorCommand.ClientRead("k5", null)).detail())
           .startsWith("value of k5 (");

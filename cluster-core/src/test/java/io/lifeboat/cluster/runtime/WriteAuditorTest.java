@@ -127,7 +127,7 @@ class WriteAuditorTest {
   void auditStopsLoadOfEndlessFault() {
     workload.setBatched(true);
     workload.apply(WRITES.withEnabled(false));
-    workload.setExtraLoad(new WorkloadGenerator.ExtraLoad(0, 0, 100));
+    workload.setExtraLoad(new WorkloadGenerator.ExtraLoad(0, 0, 100, null));
 
     var _ =
         new WriteAuditor(WriteAuditorTest::readNothing, workload, outside, writes, timer).audit();

@@ -30,18 +30,40 @@ class ClientChecksTest {
           AccountSamples.accountOf(
               List.of(
                   new DueRequests(
-                      5_000, CRITICAL, new RequestCounts(9, 0, 0, 0, 9, 0, 0), Latencies.NONE),
+                      5_000,
+                      CRITICAL,
+                      new RequestCounts(9, 0, 0, 0, 9, 0, 0),
+                      Latencies.NONE,
+                      null,
+                      null),
                   new DueRequests(
                       10_000,
                       CRITICAL,
                       new RequestCounts(100, 90, 10, 0, 0, 0, 0),
-                      new Latencies(Map.of(5L, 98L, 130L, 2L))),
+                      new Latencies(Map.of(5L, 98L, 130L, 2L)),
+                      null,
+                      null),
                   new DueRequests(
-                      10_000, BATCH, new RequestCounts(100, 0, 0, 100, 0, 0, 0), Latencies.NONE),
+                      10_000,
+                      BATCH,
+                      new RequestCounts(100, 0, 0, 100, 0, 0, 0),
+                      Latencies.NONE,
+                      null,
+                      null),
                   new DueRequests(
-                      11_000, NORMAL, new RequestCounts(100, 0, 0, 0, 0, 0, 100), Latencies.NONE),
+                      11_000,
+                      NORMAL,
+                      new RequestCounts(100, 0, 0, 0, 0, 0, 100),
+                      Latencies.NONE,
+                      null,
+                      null),
                   new DueRequests(
-                      12_000, NORMAL, new RequestCounts(100, 0, 0, 0, 0, 0, 0), Latencies.NONE))),
+                      12_000,
+                      NORMAL,
+                      new RequestCounts(100, 0, 0, 0, 0, 0, 0),
+                      Latencies.NONE,
+                      null,
+                      null))),
           10_000_000);
 
   private static CheckResult evaluate(String name, String fields, long lateMs)

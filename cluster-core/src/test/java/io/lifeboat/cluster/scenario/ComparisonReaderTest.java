@@ -70,7 +70,8 @@ class ComparisonReaderTest {
             known
                 ? new ClientSummary(
                     new ReadAudit(50, 3, 0, 7),
-                    List.of(new PriorityFigures(RequestPriority.NORMAL, 0, 90, 1_200)))
+                    List.of(new PriorityFigures(RequestPriority.NORMAL, 0, 90, 1_200)),
+                    null)
                 : null,
             null,
             null,

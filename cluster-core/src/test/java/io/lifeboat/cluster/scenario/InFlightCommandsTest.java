@@ -50,10 +50,10 @@ class InFlightCommandsTest {
     requested(new OperatorCommand.AddNode(NodeId.of(4)));
     assertThat(waits(CommandKind.REMOVE_NODE, new Target.Named(N2))).isTrue();
     assertThat(waits(new OperatorCommand.AddNode(NodeId.of(5)))).isTrue();
-    assertThat(waits(new OperatorCommand.RestoreBackup("latest"))).isFalse();
+    assertThat(waits(new OperatorCommand.RestoreBackup("latest", null))).isFalse();
     completed();
     requested(new OperatorCommand.BackUp());
-    assertThat(waits(new OperatorCommand.RestoreBackup("latest"))).isTrue();
+    assertThat(waits(new OperatorCommand.RestoreBackup("latest", null))).isTrue();
     assertThat(waits(new OperatorCommand.AddNode(NodeId.of(5)))).isFalse();
   }
 

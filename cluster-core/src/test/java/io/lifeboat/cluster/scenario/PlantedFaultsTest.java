@@ -303,7 +303,7 @@ class PlantedFaultsTest {
     return new Fact.GatewayFigures(
         250,
         Stream.of(kinds)
-            .map(kind -> new ClassFigures(kind, RequestPriority.NORMAL, 0, 0, 0, 0, 0, 10))
+            .map(kind -> new ClassFigures(kind, RequestPriority.NORMAL, 0, 0, 0, 0, 0, 10, null))
             .toList(),
         List.of(),
         new BreakerView(BreakerState.CLOSED, 0, null, null, 10_000, 20, null),
@@ -341,7 +341,7 @@ class PlantedFaultsTest {
         null,
         "",
         0,
-        List.of(new RecoveryResult(stage, "", false, 1, 0)),
+        List.of(new RecoveryResult(stage, "", false, 1, 0, false)),
         true,
         List.of(),
         null);

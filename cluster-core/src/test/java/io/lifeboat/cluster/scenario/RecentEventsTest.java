@@ -42,7 +42,8 @@ class RecentEventsTest {
         new Fact.CommandRequested(verify, new OperatorCommand.VerifyBackup("latest"), null, null),
         verify);
     tell(
-        new Fact.CommandRequested(restore, new OperatorCommand.RestoreBackup("latest"), null, null),
+        new Fact.CommandRequested(
+            restore, new OperatorCommand.RestoreBackup("latest", null), null, null),
         restore);
     tell(new Fact.BackupChecked("b", null), verify);
     assertThat(first(EventKind.RESTORE_STARTED, 0)).isNull();

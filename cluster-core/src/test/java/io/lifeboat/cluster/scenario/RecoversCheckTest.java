@@ -204,9 +204,10 @@ class RecoversCheckTest {
   @Test
   void failureOnOverloadedMachineIsInconclusive() {
     RecoveryResult idle =
-        new RecoveryResult(RecoveryResult.Stage.NO_LEADER, "No leader.", false, 10_000, 999);
+        new RecoveryResult(RecoveryResult.Stage.NO_LEADER, "No leader.", false, 10_000, 999, false);
     RecoveryResult busy =
-        new RecoveryResult(RecoveryResult.Stage.NO_LEADER, "No leader.", false, 10_000, 1_000);
+        new RecoveryResult(
+            RecoveryResult.Stage.NO_LEADER, "No leader.", false, 10_000, 1_000, false);
 
     assertThat(idle.verdict()).isEqualTo(Verdict.BROKEN);
     assertThat(busy.verdict()).isEqualTo(Verdict.NOT_KNOWN);

@@ -69,7 +69,7 @@ class ScenarioParserTest {
     assertThat(scenario.description("fr")).isEqualTo("All of it.");
     assertThat(scenario.flushOnCommit()).isTrue();
     assertThat(scenario.segmentKb()).isEqualTo(64);
-    assertThat(scenario.workload()).isEqualTo(new WorkloadSettings(true, 200, 80, 7, 16));
+    assertThat(scenario.workload()).isEqualTo(new WorkloadSettings(true, 200, 80, 7, 16, null));
     assertThat(scenario.checks())
         .containsExactly(
             new Check.Safety(SafetyProperty.ELECTION_SAFETY),
@@ -154,7 +154,8 @@ class ScenarioParserTest {
     assertThat(fixed(steps.get(9))).isEqualTo(new NemesisCommand.HealAll("enough"));
     assertThat(fixed(steps.get(14)))
         .as("what a step leaves out stays as the step before it left it")
-        .isEqualTo(new OperatorCommand.SetWorkload(new WorkloadSettings(true, 9, 1, 100, 64)));
+        .isEqualTo(
+            new OperatorCommand.SetWorkload(new WorkloadSettings(true, 9, 1, 100, 64, null)));
     assertThat(fixed(steps.get(15)))
         .isEqualTo(new SwitchCommand.SetSwitch(SwitchName.SCRUBBING, true));
     assertThat(steps.get(16).expect()).isEqualTo(Step.Expectation.FAIL);

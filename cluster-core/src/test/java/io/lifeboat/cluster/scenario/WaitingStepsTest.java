@@ -186,7 +186,8 @@ class WaitingStepsTest {
                   () -> {
                     long slot = DueRequests.slotMsOf(stepMicros.get() + 250_000);
                     DueRequests due =
-                        new DueRequests(slot, RequestPriority.NORMAL, counts, latencies);
+                        new DueRequests(
+                            slot, RequestPriority.NORMAL, counts, latencies, null, null);
                     cluster.tell(AccountSamples.second(List.of(due), 0));
                   });
               return cluster;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Load, gateway and account together, at 100 reads a second on a clock that the test moves. */
 class DueRequestsTest {
-  private static final WorkloadSettings READS = new WorkloadSettings(true, 100, 0, 10, 16);
+  private static final WorkloadSettings READS = new WorkloadSettings(true, 100, 0, 10, 16, null);
   private static final OperationResult OK = new OperationResult.Ok(null, NodeId.of(1), 1);
   private static final OperationResult TIMEOUT = new OperationResult.NotKnown(Phrase.EMPTY);
 

@@ -92,7 +92,7 @@ class OperationRecorderTest {
   void omitsOperationsThatRevealNothingAboutKey() {
     put("run/1", "a").complete(new OperationResult.Fail(OperationResult.Reason.READ_ONLY));
     get("run/1").complete(SILENCE);
-    get("run/1").complete(new OperationResult.Stale(null, N1));
+    get("run/1").complete(new OperationResult.Stale(null, N1, 0));
     recorder.recordCall("client", new Operation.Scan("run/")).complete(ok("5"));
     assertThat(reported()).isEmpty();
   }

@@ -118,7 +118,7 @@ class WorkloadGeneratorTest {
     gateway.setRules(
         GatewayRules.strict(Decisions.decideWithoutPolicy(ServiceLevel.MAINTENANCE, Map.of())));
 
-    load.setExtraLoad(new WorkloadGenerator.ExtraLoad(5_000, 0, 0));
+    load.setExtraLoad(new WorkloadGenerator.ExtraLoad(5_000, 0, 0, null));
 
     await()
         .atMost(PATIENCE)

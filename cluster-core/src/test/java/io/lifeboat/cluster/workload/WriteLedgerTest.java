@@ -187,7 +187,7 @@ class WriteLedgerTest {
     assertThat(ledger.readAudit()).isEqualTo(new ReadAudit(4, 2, 0, 0));
     ledger.recordRead(floor, stale(3));
     ledger.recordRead(floor, stale(2));
-    ledger.recordRead(floor, new OperationResult.Stale(null, NodeId.of(2)));
+    ledger.recordRead(floor, new OperationResult.Stale(null, NodeId.of(2), 0));
     assertThat(ledger.readAudit()).isEqualTo(new ReadAudit(4, 2, 3, 2));
   }
 
@@ -196,7 +196,7 @@ class WriteLedgerTest {
     long floor = ledger.acknowledgedRevision("a");
     acknowledge("a", 1);
     ledger.recordRead(floor, new OperationResult.Ok(null, NodeId.of(1), 1));
-    ledger.recordRead(floor, new OperationResult.Stale(null, NodeId.of(1)));
+    ledger.recordRead(floor, new OperationResult.Stale(null, NodeId.of(1), 0));
     ledger.recordRead(1, new OperationResult.NotKnown(Explanation.NO_ANSWER.of()));
     ledger.recordRead(1, new OperationResult.Fail(OperationResult.Reason.NO_LEADER));
     assertThat(ledger.readAudit()).isEqualTo(new ReadAudit(1, 0, 1, 0));
@@ -207,7 +207,7 @@ class WriteLedgerTest {
   }
 
   private static OperationResult stale(long revision) {
-    return new OperationResult.Stale(new Versioned("v", revision, revision), NodeId.of(2));
+    return new OperationResult.Stale(new Versioned("v", revision, revision), NodeId.of(2), 0);
   }
 
   private void acknowledge(String key, int times) {

@@ -158,7 +158,7 @@ public final class RestoreCommand extends BaseCommand {
       ready.get(START_LIMIT_S, TimeUnit.SECONDS);
       Outcome outcome =
           cluster
-              .submit(new OperatorCommand.RestoreBackup(backup.toString()))
+              .submit(new OperatorCommand.RestoreBackup(backup.toString(), null))
               .outcome()
               .toCompletableFuture()
               .get(RESTORE_LIMIT_S, TimeUnit.SECONDS);

@@ -291,7 +291,7 @@ class CommandPreviewTest {
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.SlowClient(200, 50, 5_000)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.HotKey(90, 5_000)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.KillNewMember(0)),
-        of("n1 leads 3", Facts.healthy(3), new OperatorCommand.RestoreBackup("latest")),
+        of("n1 leads 3", Facts.healthy(3), new OperatorCommand.RestoreBackup("latest", null)),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.CompactLog(N2)),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.InspectLog(N2, 100, 50)),
         of(
@@ -335,7 +335,7 @@ class CommandPreviewTest {
             Facts.healthy(3).add(new Fact.NodesHosted(Map.of(N1, "a", N2, "b", N3, "a"))),
             new NemesisCommand.LoseHost(N3, 0)),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.VerifyBackup("backup-1")),
-        of("n1 leads 3", Facts.healthy(3), new OperatorCommand.RestoreBackup("backup-1")),
+        of("n1 leads 3", Facts.healthy(3), new OperatorCommand.RestoreBackup("backup-1", null)),
         of(
             "n1 leads 3",
             Facts.healthy(3),
@@ -368,8 +368,8 @@ class CommandPreviewTest {
             "n1 leads 3",
             Facts.healthy(3),
             new NemesisCommand.DamageFiles(N2, FileDamage.CORRUPT_VOTE, 0, 1, false)),
-        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.ChangeState(N2, "", false)),
-        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.ApplyWrongly(N2, false)),
+        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.ChangeState(N2, "", false, null)),
+        of("n1 leads 3", Facts.healthy(3), new NemesisCommand.ApplyWrongly(N2, false, null)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.WipeDisk(N2, false)),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.SlowDisk(N2, 1_000, 0)),
         of("n1 leads 3 on etcd", Facts.healthyEtcd(3), new NemesisCommand.StarveHost(N2, 300, 0)),

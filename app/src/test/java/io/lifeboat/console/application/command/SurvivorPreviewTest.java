@@ -47,7 +47,7 @@ class SurvivorPreviewTest {
     assertThat(preview(N1, new Fact.LinkCut(NodeId.CLIENT, N1)))
         .contains("Clients cannot reach n1");
     assertThat(
-            CommandCheck.check(new OperatorCommand.RestoreBackup("monday"), facts.state())
+            CommandCheck.check(new OperatorCommand.RestoreBackup("monday", null), facts.state())
                 .isAllowed())
         .isFalse();
   }

@@ -77,7 +77,7 @@ record FaultMixture(Random random) {
                   : ChangeState.ofPrice(node, false);
           case 17 -> new DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, false);
           case 18 -> new WipeDisk(node, false);
-          case 19 -> new Overload(2, 0, RetryMode.EAGER);
+          case 19 -> new Overload(2, 0, RetryMode.EAGER, null);
           case 20 -> new FlapLeader(1_000, 0);
           case 21, 22 -> new SlowDisk(node, 6 << random.nextInt(9), 0);
           case 23 -> new StarveHost(node, 900, 0);

@@ -55,7 +55,8 @@ class MetricsTest {
 
   private static void answerTen(Facts run) {
     DueRequests ten =
-        new DueRequests(0, RequestPriority.NORMAL, Served.ALL, new Latencies(Map.of(100L, 10L)));
+        new DueRequests(
+            0, RequestPriority.NORMAL, Served.ALL, new Latencies(Map.of(100L, 10L)), null, null);
     run.add(
         new Fact.GatewayFigures(
             250,

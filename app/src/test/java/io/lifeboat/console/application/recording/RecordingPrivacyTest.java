@@ -88,7 +88,7 @@ class RecordingPrivacyTest {
             DegradeSwitch.READ_ONLY, SwitchPosition.AUTO, OperatorName.current(), "", null, false),
         new OperatorCommand.BackUp(),
         new OperatorCommand.VerifyBackup(data.resolve("nowhere").toString()),
-        new OperatorCommand.RestoreBackup("/mnt/kims-disk/old"),
+        new OperatorCommand.RestoreBackup("/mnt/kims-disk/old", null),
         new OperatorCommand.RecoverQuorum(N1),
         new NemesisCommand.KillNode(N1, 0),
         new NemesisCommand.DamageFiles(N1, FileDamage.FLIP_BITS, 0, 1, false),

@@ -78,7 +78,7 @@ public final class DamageRun {
 
   private static Facts states(Facts facts) {
     return facts
-        .requested("c5", new NemesisCommand.ChangeState(N3, "", false))
+        .requested("c5", new NemesisCommand.ChangeState(N3, "", false, null))
         .fault("f2", FaultKind.STATE, 3, FaultPhase.VERIFIED, null, "k7 is another", "c5")
         .completed("c5", Outcome.Ok.PLAIN)
         .requested("c6", new OperatorCommand.CompareReplicas())

@@ -122,7 +122,7 @@ public final class Degradations {
         250,
         List.of(
             new ClassFigures(
-                RequestKind.WRITE, RequestPriority.NORMAL, answered, 0, 0, refused, 0, 0)),
+                RequestKind.WRITE, RequestPriority.NORMAL, answered, 0, 0, refused, 0, 0, null)),
         List.of(
             new PriorityFigures(RequestPriority.CRITICAL, 0, 10, 4_000),
             new PriorityFigures(RequestPriority.NORMAL, 3, answered, 21_000),

@@ -177,7 +177,8 @@ public final class Facts {
 
   public Facts requestsDueAt(long dueMicros, RequestPriority priority, RequestCounts counts) {
     DueRequests due =
-        new DueRequests(DueRequests.slotMsOf(dueMicros), priority, counts, Latencies.NONE);
+        new DueRequests(
+            DueRequests.slotMsOf(dueMicros), priority, counts, Latencies.NONE, null, null);
     return add(
         new Fact.GatewayFigures(
             250,

@@ -121,7 +121,7 @@ class RetryStormTest {
     Service offer(double factor, RetryMode retries) {
       await(state -> state.client().totalAcknowledged() > 0);
       long before = store.latest().client().totalAcknowledged();
-      submit(new NemesisCommand.Overload(factor, 0, retries));
+      submit(new NemesisCommand.Overload(factor, 0, retries, null));
       await(state -> state.client().totalAcknowledged() > before + 300);
       return this;
     }

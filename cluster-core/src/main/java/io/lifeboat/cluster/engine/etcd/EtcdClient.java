@@ -234,7 +234,8 @@ final class EtcdClient implements EngineClient {
       try {
         return new OperationResult.Stale(
             call.entry().apply(send(new Attempt(node, node, 0), call, deadline(timeoutMs), true)),
-            node);
+            node,
+            0);
       } catch (IOException e) {
         return e instanceof Http.NotSentException
             ? new OperationResult.Fail(OperationResult.Reason.UNREACHABLE)

@@ -28,7 +28,7 @@ public final class HotKey extends Fault<NemesisCommand.HotKey> {
   public CompletableFuture<Outcome> inject(FaultContext context, NemesisCommand.HotKey command) {
     return Strain.begin(
         context,
-        new ExtraLoad(0, command.percent(), 0),
+        new ExtraLoad(0, command.percent(), 0, null),
         counts -> counts.hot(),
         Explanation.OPERATIONS_OF_ONE_KEY);
   }

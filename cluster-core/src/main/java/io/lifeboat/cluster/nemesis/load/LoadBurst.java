@@ -26,6 +26,6 @@ public final class LoadBurst extends Fault<NemesisCommand.LoadBurst> {
 
   @Override
   public CompletableFuture<Outcome> inject(FaultContext context, NemesisCommand.LoadBurst command) {
-    return Strain.begin(context, new ExtraLoad(command.operationsPerSecond(), 0, 0));
+    return Strain.begin(context, new ExtraLoad(command.operationsPerSecond(), 0, 0, null));
   }
 }

@@ -217,7 +217,7 @@ final class RestoreCoordinator {
       throws RefusedException {
     long digest = RestoreStep.digestOf(attempt.entries);
     Consumer<OperationResult> history = clients.beforeCommit(attempt.entries, unchangedSince);
-    OperationResult result = send(new RestoreStep.Commit(attempt.id, digest, unchangedSince));
+    OperationResult result = send(new RestoreStep.Commit(attempt.id, digest, unchangedSince, true));
     if (result instanceof OperationResult.NotKnown unknown) {
       history.accept(unknown);
       unlessRefused.run();

@@ -32,11 +32,7 @@ public sealed interface RestoreStep {
    * @param keepsSettings whether the operator's settings stay; false in logs of earlier versions
    */
   record Commit(long id, long digest, long unchangedSince, boolean keepsSettings)
-      implements RestoreStep {
-    public Commit(long id, long digest, long unchangedSince) {
-      this(id, digest, unchangedSince, true);
-    }
-  }
+      implements RestoreStep {}
 
   /** Drops the staged entries. The answer is final: the restore has happened, or never will. */
   record Abort(long id) implements RestoreStep {}

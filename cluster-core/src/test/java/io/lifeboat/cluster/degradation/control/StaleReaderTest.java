@@ -49,7 +49,7 @@ class StaleReaderTest {
           () -> micros);
 
   private static OperationResult held(NodeId node) {
-    return new OperationResult.Stale(null, node);
+    return new OperationResult.Stale(null, node, 0);
   }
 
   private void replica(NodeId node, long applied) {

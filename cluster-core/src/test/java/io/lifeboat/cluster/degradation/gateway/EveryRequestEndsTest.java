@@ -85,7 +85,7 @@ class EveryRequestEndsTest {
       gateway.setRules(GatewayRules.strict(table(request -> Treatment.FULL)));
       for (int round = 0; round < 50; round++) {
         sessions.answerAll(answer);
-        replicas.answerAll(new OperationResult.Stale(null, AskedSessions.N1));
+        replicas.answerAll(new OperationResult.Stale(null, AskedSessions.N1, 0));
         timer.runAll();
         sessions.passMs(TIMEOUT_MS / 10);
         gateway.expire();
@@ -179,7 +179,7 @@ class EveryRequestEndsTest {
       case 2 -> run.sessions.passMs(random.nextInt(2_500));
       case 3 -> run.gateway.expire();
       case 4 -> run.timer.runAll();
-      case 5 -> run.replicas.answerAll(new OperationResult.Stale(null, AskedSessions.N1));
+      case 5 -> run.replicas.answerAll(new OperationResult.Stale(null, AskedSessions.N1, 0));
       case 6 -> {
         for (int i = random.nextInt(RequestDispatcher.IN_FLIGHT); i >= 0; i--) {
           if (run.sessions.underWay() > 0) {

@@ -39,7 +39,7 @@ class GatewayTest {
           (operation, timeoutMs) -> begun(),
           read -> {
             staleReads.add(read);
-            return CompletableFuture.completedFuture(new OperationResult.Stale(null, N1));
+            return CompletableFuture.completedFuture(new OperationResult.Stale(null, N1, 0));
           },
           facts,
           timer,

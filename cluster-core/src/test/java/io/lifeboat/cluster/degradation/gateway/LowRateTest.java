@@ -36,7 +36,8 @@ class LowRateTest {
       new RequestDispatcher(
           sessions,
           read ->
-              CompletableFuture.completedFuture(new OperationResult.Stale(null, AskedSessions.N1)),
+              CompletableFuture.completedFuture(
+                  new OperationResult.Stale(null, AskedSessions.N1, 0)),
           request -> false,
           timer,
           5_000,

@@ -41,7 +41,7 @@ class RequestDispatcherTest {
           read -> {
             askedOfReplicas.add(read);
             return CompletableFuture.completedFuture(
-                new OperationResult.Stale(null, AskedSessions.N1));
+                new OperationResult.Stale(null, AskedSessions.N1, 0));
           },
           request -> staleNow,
           timer,

@@ -94,7 +94,7 @@ final class SimulatedBurst implements FactSink {
             simulated,
             read ->
                 CompletableFuture.completedFuture(
-                    new OperationResult.Stale(null, AskedSessions.N1)),
+                    new OperationResult.Stale(null, AskedSessions.N1, 0)),
             this,
             timer,
             5_000,

@@ -31,7 +31,7 @@ class BackgroundScanCostTest {
 
   @Test
   void scrubbingAndComparingHaveLowOverhead() throws Exception {
-    WorkloadSettings full = new WorkloadSettings(true, 5_000, 50, 20_000, 100);
+    WorkloadSettings full = new WorkloadSettings(true, 5_000, 50, 20_000, 100, null);
     ClusterConfig config = ClusterConfig.defaults(20_261_123).withSize(3).withWorkload(full);
     AtomicLong acknowledged = new AtomicLong();
     AtomicLong compared = new AtomicLong();

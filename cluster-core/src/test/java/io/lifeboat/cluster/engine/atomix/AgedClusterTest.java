@@ -40,8 +40,10 @@ import org.junit.jupiter.api.io.TempDir;
 class AgedClusterTest {
   private static final int ENTRIES = 12_000;
   private static final WorkloadSettings OFF = WorkloadSettings.DEFAULT.withEnabled(false);
-  private static final WorkloadSettings FAST = new WorkloadSettings(true, 4_000, 100, 100, 512);
-  private static final WorkloadSettings LARGE = new WorkloadSettings(true, 300, 100, 10, 2_048);
+  private static final WorkloadSettings FAST =
+      new WorkloadSettings(true, 4_000, 100, 100, 512, null);
+  private static final WorkloadSettings LARGE =
+      new WorkloadSettings(true, 300, 100, 10, 2_048, null);
 
   @TempDir Path data;
 

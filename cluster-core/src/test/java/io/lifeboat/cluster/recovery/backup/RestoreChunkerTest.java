@@ -47,7 +47,7 @@ class RestoreChunkerTest {
       apply(machine, probe, steps.get(i));
       apply(machine, probe, steps.get(random.nextInt(i + 1)));
     }
-    apply(machine, probe, new RestoreStep.Commit(1, RestoreStep.digestOf(entries), 0));
+    apply(machine, probe, new RestoreStep.Commit(1, RestoreStep.digestOf(entries), 0, true));
 
     entries.forEach(each -> assertThat(probe.get(each.key())).isEqualTo(each.entry()));
   }

@@ -27,7 +27,7 @@ class KeyValueCodecTest {
         List.of(
             new RestoreStep.Begin(),
             stage,
-            new RestoreStep.Commit(5, -1, 9),
+            new RestoreStep.Commit(5, -1, 9, true),
             new RestoreStep.Abort(5))) {
       var in = KeyValueCodec.reader(KeyValueCodec.encodeRestoreStep(step));
       assertThat(KeyValueCodec.decodeRestoreStep(KeyValueCodec.readRequiredString(in), in))

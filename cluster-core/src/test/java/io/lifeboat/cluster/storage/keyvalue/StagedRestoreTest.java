@@ -61,7 +61,8 @@ class StagedRestoreTest {
     assertThat(keys()).containsExactly("c");
     assertThat(probe.stagedRestore()).isEqualTo(id);
 
-    assertThat(apply(new RestoreStep.Commit(id, DIGEST, id)).status()).isEqualTo(Status.RESTORED);
+    assertThat(apply(new RestoreStep.Commit(id, DIGEST, id, true)).status())
+        .isEqualTo(Status.RESTORED);
     assertThat(Snapshots.entriesOf(machine)).containsExactly(A, B);
     assertThat(probe.get("a")).isEqualTo(A.entry());
     assertThat(probe.digestAt(index)).hasValue(DIGEST);
@@ -71,7 +72,7 @@ class StagedRestoreTest {
   @Test
   void repeatedStepsReportCommitAndKeepLaterWrites() {
     long id = staged();
-    RestoreStep commit = new RestoreStep.Commit(id, DIGEST, id);
+    RestoreStep commit = new RestoreStep.Commit(id, DIGEST, id, true);
     long at = apply(commit).index();
     put("c");
     for (RestoreStep late :
@@ -86,10 +87,10 @@ class StagedRestoreTest {
     long id = staged();
     put("c");
     long written = index;
-    assertThat(apply(new RestoreStep.Commit(id, DIGEST, written - 1)).status())
+    assertThat(apply(new RestoreStep.Commit(id, DIGEST, written - 1, true)).status())
         .isEqualTo(Status.STATE_CHANGED);
     assertThat(keys()).containsExactly("c");
-    assertThat(apply(new RestoreStep.Commit(id, DIGEST, written)).status())
+    assertThat(apply(new RestoreStep.Commit(id, DIGEST, written, true)).status())
         .isEqualTo(Status.RESTORED);
   }
 
@@ -98,15 +99,15 @@ class StagedRestoreTest {
     put("c");
     long incomplete = apply(new RestoreStep.Begin()).index();
     apply(new RestoreStep.Stage(incomplete, List.of(A)));
-    assertThat(apply(new RestoreStep.Commit(incomplete, DIGEST, index)).status())
+    assertThat(apply(new RestoreStep.Commit(incomplete, DIGEST, index, true)).status())
         .isEqualTo(Status.DROPPED);
 
     long superseded = staged();
     long aborted = staged();
-    assertThat(apply(new RestoreStep.Commit(superseded, DIGEST, index)).status())
+    assertThat(apply(new RestoreStep.Commit(superseded, DIGEST, index, true)).status())
         .isEqualTo(Status.DROPPED);
     apply(new RestoreStep.Abort(aborted));
-    assertThat(apply(new RestoreStep.Commit(aborted, DIGEST, index)).status())
+    assertThat(apply(new RestoreStep.Commit(aborted, DIGEST, index, true)).status())
         .isEqualTo(Status.DROPPED);
     assertThat(keys()).containsExactly("c");
     assertThat(KeyValueCodec.write(machine.captureParts().get().restores()))
@@ -124,7 +125,7 @@ class StagedRestoreTest {
     assertThat(probe.stagedRestore()).isEqualTo(id);
 
     apply(follower, new RestoreStep.Stage(id, List.of(B)));
-    assertThat(apply(follower, new RestoreStep.Commit(id, DIGEST, id)).status())
+    assertThat(apply(follower, new RestoreStep.Commit(id, DIGEST, id, true)).status())
         .isEqualTo(Status.RESTORED);
     assertThat(probe.get("a")).isEqualTo(A.entry());
   }
@@ -186,7 +187,7 @@ class StagedRestoreTest {
     assertThat(apply(new RestoreStep.Begin()).keys()).isZero();
     long id = staged();
 
-    apply(new RestoreStep.Commit(id, DIGEST, id));
+    apply(new RestoreStep.Commit(id, DIGEST, id, true));
 
     assertThat(Snapshots.entriesOf(machine)).containsExactly(A, B, level);
     assertThat(probe.digestAt(index)).hasValue(RestoreStep.digestOf(List.of(A, B, level)));

@@ -70,7 +70,7 @@ import java.util.function.Supplier;
 public final class Actions {
 
   private static final Command RESTORE_LATEST =
-      new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP);
+      new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP, null);
 
   private final CommandService service;
   private final Supplier<ConsoleState> latest;

@@ -120,7 +120,8 @@ final class LoadSlider extends VBox {
             .overload()
             .map(Overload::durationMs)
             .orElse(display.faultDurationMsProperty().get()),
-        retries.getValue().orElse(null));
+        retries.getValue().orElse(null),
+        null);
   }
 
   private void onMoved() {

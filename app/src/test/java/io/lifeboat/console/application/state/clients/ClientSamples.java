@@ -40,7 +40,9 @@ public final class ClientSamples {
             counts,
             counts.answered() == 0
                 ? Latencies.NONE
-                : new Latencies(Map.of(latencyMs, counts.answered())));
+                : new Latencies(Map.of(latencyMs, counts.answered())),
+            null,
+            null);
     return new Fact.GatewayFigures(
         1_000,
         List.of(),

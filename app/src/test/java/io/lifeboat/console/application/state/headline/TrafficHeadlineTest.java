@@ -48,7 +48,8 @@ class TrafficHeadlineTest {
   }
 
   private static ClassFigures writes(RequestPriority priority, int[] ended) {
-    return new ClassFigures(RequestKind.WRITE, priority, ended[0], 0, 0, ended[1], ended[2], 0);
+    return new ClassFigures(
+        RequestKind.WRITE, priority, ended[0], 0, 0, ended[1], ended[2], 0, null);
   }
 
   @Test

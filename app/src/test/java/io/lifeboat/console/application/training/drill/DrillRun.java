@@ -192,7 +192,8 @@ public final class DrillRun {
   /** A quarter of a second with these requests. */
   public DrillRun requests(RequestCounts counts, Latencies latencies) {
     long slot = DueRequests.slotMsOf(records().getLast().atMicros());
-    return report(List.of(new DueRequests(slot, RequestPriority.NORMAL, counts, latencies)));
+    return report(
+        List.of(new DueRequests(slot, RequestPriority.NORMAL, counts, latencies, null, null)));
   }
 
   /** So many seconds in which each request of the shop has these outcomes, every answer in 5 ms. */

@@ -226,7 +226,7 @@ final class RandomTrainee {
     all.add(
         List.of(
             new OperatorCommand.BackUp(),
-            new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP)));
+            new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP, null)));
     all.add(
         List.of(
             new OperatorCommand.SetWorkload(load.withEnabled(false)),

@@ -245,9 +245,9 @@ class NemesisViewModelsTest {
 
   @Test
   void loadWithinCapacityIsNotCalledOverload() {
-    assertThat(chip(new Overload(1, 0, null))).isEqualTo("Load: 1 × capacity");
+    assertThat(chip(new Overload(1, 0, null, null))).isEqualTo("Load: 1 × capacity");
     assertThat(Stream.of(1.0, 1.5))
-        .map(factor -> CommandText.of(new Overload(factor, 0, null)).name())
+        .map(factor -> CommandText.of(new Overload(factor, 0, null, null)).name())
         .map(Messages.strict(Language.ENGLISH)::format)
         .containsExactly("Load (1 × capacity)", "Overload (1.5 × capacity)");
   }
@@ -329,7 +329,8 @@ class NemesisViewModelsTest {
     for (FileDamage damage : FileDamage.values()) {
       assertThat(commands).contains(new DamageFiles(N2, damage, 0, 1, false));
     }
-    assertThat(commands).contains(ChangeState.ofPrice(N2, false), new ApplyWrongly(N2, false));
+    assertThat(commands)
+        .contains(ChangeState.ofPrice(N2, false), new ApplyWrongly(N2, false, null));
   }
 
   @Test

@@ -61,7 +61,7 @@ final class DrillSteps {
                   first.key() + (i + 1), first.value(), first.priority()));
       steps.add(
           fields.locate(
-              new Step(step.atMs() + i * everyMs, step.word(), write, step.expect()),
+              new Step(step.atMs() + i * everyMs, step.word(), write, step.expect(), null, null),
               fields.place()));
     }
   }

@@ -76,12 +76,12 @@ class RecordingToDrillConverterTest {
                 new NemesisCommand.DisturbLinks(pair, Set.of(), loss, 3_000),
                 new NemesisCommand.DisturbLinks(Set.of(new Link(N1, N3)), Set.of(), delay, 3_000),
                 new NemesisCommand.DisturbLinks(pair, Set.of(), LinkEffect.CUT, 0),
-                new NemesisCommand.ChangeState(N2, "", false),
-                new NemesisCommand.ApplyWrongly(N2, false),
+                new NemesisCommand.ChangeState(N2, "", false, null),
+                new NemesisCommand.ApplyWrongly(N2, false, null),
                 new NemesisCommand.DamageFiles(N3, FileDamage.TRUNCATE_TAIL, 0, 1, false),
                 new NemesisCommand.FlapLeader(900, 5_000),
                 new NemesisCommand.LoadBurst(900, 0),
-                new NemesisCommand.Overload(2.5, 0, RetryMode.BUDGET),
+                new NemesisCommand.Overload(2.5, 0, RetryMode.BUDGET, null),
                 new NemesisCommand.SlowClient(40, 5, 3_000),
                 new NemesisCommand.SlowDisk(N2, 700, 3_000),
                 new NemesisCommand.WipeDisk(N3, false)));
@@ -114,8 +114,8 @@ class RecordingToDrillConverterTest {
     Drill drill =
         drill(
             run(
-                new NemesisCommand.ChangeState(N2, "", false),
-                new NemesisCommand.ApplyWrongly(N3, false)));
+                new NemesisCommand.ChangeState(N2, "", false, null),
+                new NemesisCommand.ApplyWrongly(N3, false, null)));
 
     assertThat(drill.preparation()).hasSize(1);
     assertThat(drill.selectMalfunctions(1))

@@ -348,7 +348,7 @@ class DrillReducerTest {
     DrillRun run =
         DrillRun.begun()
             .script(new LogbookCommand.BeginMalfunction("silent-change", List.of(N3)))
-            .script(new NemesisCommand.ChangeState(N3, "k", false))
+            .script(new NemesisCommand.ChangeState(N3, "k", false, null))
             .fault(3, FaultPhase.INJECTING)
             .fault(3, FaultPhase.COMPLETED)
             .calm(60)
@@ -430,7 +430,8 @@ class DrillReducerTest {
                           0,
                           criticalRefused,
                           0,
-                          0)),
+                          0,
+                          null)),
                   List.of(new PriorityFigures(RequestPriority.NORMAL, waiting, 100, 9_000)),
                   Degradations.breaker(BreakerState.CLOSED),
                   0,
@@ -448,16 +449,16 @@ class DrillReducerTest {
   void repairedReplicaCountsAsIntact() {
     DrillRun run =
         DrillRun.begun()
-            .script(new NemesisCommand.ChangeState(N3, "k", false))
+            .script(new NemesisCommand.ChangeState(N3, "k", false, null))
             .tell(new Fact.NodeStarting(N3))
             .script(new NemesisCommand.DamageFiles(N2, FileDamage.FLIP_BITS, 0, 1, false))
             .tell(
                 new Fact.RepairChanged(
                     N2, RepairKind.RECORDS, RepairPhase.COMPLETED, Phrase.EMPTY, null))
-            .script(new NemesisCommand.ChangeState(N1, "k", false));
+            .script(new NemesisCommand.ChangeState(N1, "k", false, null));
     assertThat(run.course().data().copies().lacking()).containsOnlyKeys(N1);
     assertThat(run.course().data().riskMicros()).isNull();
-    run.script(new NemesisCommand.ChangeState(N2, "k", false));
+    run.script(new NemesisCommand.ChangeState(N2, "k", false, null));
     assertThat(run.course().data().riskMicros()).isNotNull();
   }
 

@@ -61,7 +61,7 @@ class TrafficLedgerTest {
             inCluster.add(new CompletableFuture<>());
             return inCluster.getLast();
           },
-          read -> CompletableFuture.completedFuture(new OperationResult.Stale(null, N1)),
+          read -> CompletableFuture.completedFuture(new OperationResult.Stale(null, N1, 0)),
           new FactSink() {
             @Override
             public void offer(String observer, @Nullable CommandId cause, Fact fact) {
