@@ -14,6 +14,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.ClusterReport;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
@@ -49,7 +50,9 @@ public final class FakeAuditedCluster implements AuditedCluster {
 
   @Override
   public CompletionStage<Void> start() {
-    tell(new Fact.ClusterStarting(config.nodes(), 500, 100, false, config.seed(), null, null));
+    tell(
+        new Fact.ClusterStarting(
+            config.nodes(), 500, 100, false, config.seed(), EngineKind.ATOMIX));
     if (!starts) {
       return CompletableFuture.failedFuture(new IllegalStateException("no port"));
     }

@@ -23,6 +23,7 @@ import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.ClusterReport;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Link;
@@ -111,7 +112,7 @@ public final class ScriptedCluster implements Cluster {
 
   /** The first facts: nodes are starting. */
   private synchronized void begin() {
-    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1, null, null));
+    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1, EngineKind.ATOMIX));
     nodes.forEach(node -> tell(new Fact.NodeStarting(node)));
     tell(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT));
   }

@@ -8,7 +8,6 @@ import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.Latencies;
-import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import java.util.List;
@@ -134,7 +133,7 @@ public record ServiceAccount(
         totals.refused(),
         totals.failed(),
         totals.notKnown(),
-        null);
+        answered + totals.refused() + totals.failed() + totals.notKnown());
   }
 
   private static List<DueRequests> byEndTime(List<ClassFigures> classes, long atMicros) {
@@ -142,20 +141,8 @@ public record ServiceAccount(
     return classes.stream()
         .filter(each -> each.kind() != RequestKind.ADMIN && each.ended() > 0)
         .map(each ->
-            new DueRequests(slotMs, each.priority(), counts(each), Latencies.NONE, null, null))
+            new DueRequests(slotMs, each.priority(), each.counts(), Latencies.NONE, null, null))
         .toList();
-  }
-
-  private static RequestCounts counts(ClassFigures ended) {
-    long local = ended.kind() == RequestKind.LOCAL_READ ? ended.stale() : 0;
-    return new RequestCounts(
-        ended.ended(),
-        ended.full() + local,
-        ended.stale() - local,
-        ended.refused(),
-        ended.failed(),
-        ended.notKnown(),
-        0);
   }
 
   /** The slots whose middle is in this time, so that adjacent times share none. */

@@ -44,7 +44,7 @@ public final class DigestAgreement {
     switch (record.fact()) {
       case Fact.ClusterStarting starting -> {
         members.addAll(starting.nodes());
-        unit = starting.runsOn().has(EngineKind.Trait.REVISIONS) ? "revision" : "index";
+        unit = starting.engine().has(EngineKind.Trait.REVISIONS) ? "revision" : "index";
       }
       // A node that starts replays its log, so its earlier reports no longer describe it.
       case Fact.NodeStarting starting -> {

@@ -72,9 +72,9 @@ public final class SafetyChecker {
   @SuppressWarnings("ReferenceEquality") // The same object is returned if nothing has changed.
   public SafetyChecker next(FactRecord record) {
     if (record.fact() instanceof Fact.ClusterStarting starting) {
-      return starting.runsOn() == EngineKind.ATOMIX && states.seesFaults()
+      return starting.engine() == EngineKind.ATOMIX && states.seesFaults()
           ? START
-          : start(starting.runsOn(), states.seesFaults());
+          : start(starting.engine(), states.seesFaults());
     }
     if (!isEvidence(record.fact())) {
       return this;

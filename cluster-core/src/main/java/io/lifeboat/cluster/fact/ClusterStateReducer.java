@@ -23,7 +23,8 @@ final class ClusterStateReducer {
       case Fact.NodeLevels f when state.nodes().containsKey(f.node()) ->
           withTerm(state, f.node(), f.term()).with(members.withCommit(f.node(), f.commitIndex()));
       case Fact.ClusterStarting f ->
-          ClusterState.of(f.consensus(), f.nodes()).with(KnownDamage.none(f.runsOn().isExternal()));
+          ClusterState.of(f.engine().algorithm(), f.nodes())
+              .with(KnownDamage.none(f.engine().isExternal()));
 
       case Fact.NodeStarting f -> onStarting(state, f.node());
       case Fact.NodeStarted f -> onStarted(state, f);

@@ -8,7 +8,6 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.Outcome;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.BreakerView;
@@ -92,8 +91,6 @@ public sealed interface Fact {
    * The cluster starts.
    *
    * @param flushOnCommit whether "acknowledged" means "flushed to disk" in this run
-   * @param algorithm null for Raft
-   * @param engine null for the usual engine of the algorithm
    */
   @JsonTypeName("cluster-starting")
   record ClusterStarting(
@@ -102,21 +99,10 @@ public sealed interface Fact {
       int heartbeatMs,
       boolean flushOnCommit,
       long seed,
-      @Nullable Algorithm algorithm,
-      @Nullable EngineKind engine)
+      EngineKind engine)
       implements Fact {
     public ClusterStarting {
       nodes = List.copyOf(nodes);
-      algorithm = algorithm == Algorithm.RAFT ? null : algorithm;
-      engine = engine == null ? null : engine.unlessImplied();
-    }
-
-    public EngineKind runsOn() {
-      return engine == null ? EngineKind.of(consensus()) : engine;
-    }
-
-    public Algorithm consensus() {
-      return algorithm == null ? Algorithm.RAFT : algorithm;
     }
   }
 

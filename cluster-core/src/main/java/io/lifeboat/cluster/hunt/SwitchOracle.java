@@ -15,7 +15,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,8 +100,7 @@ final class SwitchOracle {
 
   private void onFigures(List<ClassFigures> classes, long atMicros) {
     for (ClassFigures each : classes) {
-      long arrived = Objects.requireNonNullElse(each.arrived(), each.ended());
-      open.merge(classOf(each), arrived - each.ended(), Long::sum);
+      open.merge(classOf(each), each.arrived() - each.ended(), Long::sum);
     }
     promises.values().removeIf(promise -> promise.untilMicros <= atMicros);
     promises.forEach((degradeSwitch, promise) -> check(degradeSwitch, promise, classes, atMicros));

@@ -1,8 +1,5 @@
 package io.lifeboat.cluster.model;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import org.jspecify.annotations.Nullable;
-
 /**
  * How the requests of one class ended in a period.
  *
@@ -12,9 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param refused refused with a reason, certainly without effect
  * @param failed failed for another reason, certainly without effect
  * @param notKnown not answered in time
- * @param arrived the requests that began in the period; null in older recordings
+ * @param arrived the requests that began in the period
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public record ClassFigures(
     RequestKind kind,
     RequestPriority priority,
@@ -24,10 +20,16 @@ public record ClassFigures(
     long refused,
     long failed,
     long notKnown,
-    @Nullable Long arrived) {
+    long arrived) {
 
   /** How many requests ended in the period, in whatever way. */
   public long ended() {
     return full + stale + refused + failed + notKnown;
+  }
+
+  /** The requests that ended. A local read asks for a replica's answer, so that serves it. */
+  public RequestCounts counts() {
+    long local = kind == RequestKind.LOCAL_READ ? stale : 0;
+    return new RequestCounts(ended(), full + local, stale - local, refused, failed, notKnown, 0);
   }
 }

@@ -2,7 +2,6 @@ package io.lifeboat.cluster.model;
 
 import java.util.Locale;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The implementations of consensus that a cluster can run on. */
 public enum EngineKind {
@@ -60,11 +59,6 @@ public enum EngineKind {
   /** Whether it is the engine that runs its algorithm unless another one is named. */
   public boolean isImplied() {
     return this == of(algorithm);
-  }
-
-  /** This engine, or null if its algorithm implies it, so that files need not name it. */
-  public @Nullable EngineKind unlessImplied() {
-    return isImplied() ? null : this;
   }
 
   /** The name in files and on the command line. */

@@ -125,7 +125,6 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
               config.heartbeatMs(),
               config.flushOnCommit() || config.engine().has(EngineKind.Trait.ALWAYS_FLUSHES),
               config.seed(),
-              config.algorithm(),
               config.engine()));
       ClusterConductor opened;
       try {

@@ -79,9 +79,9 @@ class ServiceAccountTest {
   void olderRecordingShowsWhatItHas() {
     List<ClassFigures> classes =
         List.of(
-            new ClassFigures(RequestKind.LINEARIZABLE_READ, NORMAL, 1, 2, 9, 3, 4, 5, null),
-            new ClassFigures(RequestKind.LOCAL_READ, NORMAL, 0, 10, 0, 0, 0, 0, null),
-            new ClassFigures(RequestKind.ADMIN, NORMAL, 7, 0, 0, 0, 0, 0, null));
+            new ClassFigures(RequestKind.LINEARIZABLE_READ, NORMAL, 1, 2, 9, 3, 4, 5, 15),
+            new ClassFigures(RequestKind.LOCAL_READ, NORMAL, 0, 10, 0, 0, 0, 0, 10),
+            new ClassFigures(RequestKind.ADMIN, NORMAL, 7, 0, 0, 0, 0, 0, 7));
 
     ServiceAccount account =
         ServiceAccount.EMPTY.next(
@@ -100,7 +100,7 @@ class ServiceAccountTest {
     Fact classes =
         new Fact.GatewayFigures(
             250,
-            List.of(new ClassFigures(RequestKind.WRITE, NORMAL, 5, 0, 0, 1, 0, 0, null)),
+            List.of(new ClassFigures(RequestKind.WRITE, NORMAL, 5, 0, 0, 1, 0, 0, 6)),
             List.of(),
             AccountSamples.BREAKER,
             0,

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.checker;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,7 +27,7 @@ final class Facts {
   }
 
   static Fact starting(NodeId... nodes) {
-    return new Fact.ClusterStarting(List.of(nodes), 500, 100, false, 1, null, null);
+    return new Fact.ClusterStarting(List.of(nodes), 500, 100, false, 1, EngineKind.ATOMIX);
   }
 
   static Fact started(NodeId node) {

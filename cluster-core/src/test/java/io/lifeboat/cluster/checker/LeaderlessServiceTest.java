@@ -33,7 +33,15 @@ class LeaderlessServiceTest {
   private static ClassFigures figures(
       RequestKind kind, long full, long stale, long refused, long failed, long notKnown) {
     return new ClassFigures(
-        kind, RequestPriority.NORMAL, full, stale, 99, refused, failed, notKnown, null);
+        kind,
+        RequestPriority.NORMAL,
+        full,
+        stale,
+        99,
+        refused,
+        failed,
+        notKnown,
+        full + stale + refused + failed + notKnown);
   }
 
   private static Fact period(ClassFigures... classes) {

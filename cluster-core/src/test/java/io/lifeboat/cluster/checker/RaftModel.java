@@ -2,6 +2,7 @@ package io.lifeboat.cluster.checker;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.TermRun;
@@ -84,7 +85,9 @@ final class RaftModel {
     for (int i = 1; i <= size; i++) {
       nodes.put(NodeId.of(i), new Node(NodeId.of(i)));
     }
-    tell(new Fact.ClusterStarting(List.copyOf(nodes.keySet()), 500, 100, false, seed, null, null));
+    tell(
+        new Fact.ClusterStarting(
+            List.copyOf(nodes.keySet()), 500, 100, false, seed, EngineKind.ATOMIX));
   }
 
   List<FactRecord> told() {

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.StopNode;
 import io.lifeboat.cluster.command.OperatorCommand.TransferLeadership;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -818,6 +819,6 @@ class FailoverTrackerTest {
 
   private static Fact cluster(int size) {
     List<NodeId> nodes = IntStream.rangeClosed(1, size).mapToObj(NodeId::of).toList();
-    return new Fact.ClusterStarting(nodes, 500, 100, false, 1, null, null);
+    return new Fact.ClusterStarting(nodes, 500, 100, false, 1, EngineKind.ATOMIX);
   }
 }

@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.CertificateInfo;
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.DelayShape;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.HistoryOrigin;
@@ -87,7 +88,7 @@ public final class SampleFacts {
     List<Fact> facts = new ArrayList<>();
     facts.addAll(
         List.of(
-            new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 42, null, null),
+            new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 42, EngineKind.ATOMIX),
             new Fact.NodeStarting(N1),
             new Fact.NodeStarted(N1, 0, 0),
             new Fact.NodeStartRefused(

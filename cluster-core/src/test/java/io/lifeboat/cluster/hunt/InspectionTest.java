@@ -66,7 +66,7 @@ class InspectionTest {
 
   @BeforeEach
   void startCluster() {
-    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1, null, null));
+    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1, EngineKind.ATOMIX));
     Stream.of(N1, N2, N3).forEach(node -> add(new Fact.NodeStarting(node)));
     add(new Fact.LeaderElected(N1, 1));
   }

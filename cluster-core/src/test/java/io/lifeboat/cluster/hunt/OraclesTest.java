@@ -21,6 +21,7 @@ import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.DueRequests;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Latencies;
@@ -69,7 +70,7 @@ class OraclesTest {
 
   @BeforeEach
   void startCluster() {
-    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1, null, null));
+    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1, EngineKind.ATOMIX));
     Stream.of(N1, N2, N3).forEach(node -> add(new Fact.NodeStarting(node)));
     add(new Fact.LeaderElected(N1, 1));
     add(new Fact.NodeLevels(N1, 1, N1, 10, 10, 10));

@@ -16,13 +16,13 @@ import io.lifeboat.cluster.checker.linearizability.StartingValue;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
 import io.lifeboat.cluster.model.DigestGroup;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.OperationEnding;
@@ -122,7 +122,7 @@ class PlantedFaultsTest {
         safety(
             SafetyProperty.ONE_DECREE_PER_SLOT,
             "a slot has two decrees",
-            new Fact.ClusterStarting(List.of(N1, N2), 500, 100, false, 1, Algorithm.PAXOS, null),
+            new Fact.ClusterStarting(List.of(N1, N2), 500, 100, false, 1, EngineKind.PAXOS),
             new Fact.LogBlock(N1, 1, 16, 0, "a"),
             new Fact.LogBlock(N2, 1, 16, 0, "b")),
         safety(
@@ -146,7 +146,8 @@ class PlantedFaultsTest {
   // States
 
   private static Stream<Planted> digestFaults() {
-    Fact starting = new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1, null, null);
+    Fact starting =
+        new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1, EngineKind.ATOMIX);
     return Stream.of(
         digests(
             "an entry is applied differently",
@@ -303,7 +304,7 @@ class PlantedFaultsTest {
     return new Fact.GatewayFigures(
         250,
         Stream.of(kinds)
-            .map(kind -> new ClassFigures(kind, RequestPriority.NORMAL, 0, 0, 0, 0, 0, 10, null))
+            .map(kind -> new ClassFigures(kind, RequestPriority.NORMAL, 0, 0, 0, 0, 0, 10, 10))
             .toList(),
         List.of(),
         new BreakerView(BreakerState.CLOSED, 0, null, null, 10_000, 20, null),

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.ClusterReport;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,8 +69,7 @@ class ScriptedCluster implements AuditedCluster {
             config.heartbeatMs(),
             config.flushOnCommit(),
             config.seed(),
-            null,
-            null));
+            EngineKind.ATOMIX));
     config.nodes().forEach(this::up);
     elect();
     afterStart.run();

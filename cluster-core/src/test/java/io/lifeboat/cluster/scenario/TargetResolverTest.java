@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
@@ -29,7 +30,7 @@ class TargetResolverTest {
 
   @BeforeEach
   void startFiveLedByN1() {
-    tell(new Fact.ClusterStarting(ALL, 500, 100, false, 1, null, null));
+    tell(new Fact.ClusterStarting(ALL, 500, 100, false, 1, EngineKind.ATOMIX));
     ALL.forEach(node -> tell(new Fact.NodeStarted(node, 0, 0)));
     tell(new Fact.LeaderElected(N1, 1));
     tell(new Fact.LeaderReady(N1, 1, 1));

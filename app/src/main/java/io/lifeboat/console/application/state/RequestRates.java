@@ -2,7 +2,6 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.model.ClassFigures;
 import io.lifeboat.cluster.model.RequestCounts;
-import io.lifeboat.cluster.model.RequestKind;
 
 /**
  * What happened to requests, per second.
@@ -20,15 +19,9 @@ public record RequestRates(
 
   /** The share of one period in the rates of a time of this length. */
   public static RequestRates of(ClassFigures counted, double seconds) {
-    long local = counted.kind() == RequestKind.LOCAL_READ ? counted.stale() : 0;
-    Long arrived = counted.arrived();
+    RequestRates ended = of(counted.counts(), seconds);
     return new RequestRates(
-        (arrived == null ? counted.ended() : arrived) / seconds,
-        (counted.full() + local) / seconds,
-        (counted.stale() - local) / seconds,
-        counted.refused() / seconds,
-        (counted.failed() + counted.notKnown()) / seconds,
-        0);
+        counted.arrived() / seconds, ended.served, ended.stale, ended.refused, ended.timedOut, 0);
   }
 
   /**

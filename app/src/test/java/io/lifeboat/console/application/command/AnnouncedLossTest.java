@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TermRun;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ class AnnouncedLossTest {
     List<FactRecord> facts = new ArrayList<>();
     Stream.of(
             new Fact.ClusterStarting(
-                List.of(leader, behind, NodeId.of(3)), 300, 60, false, 1, null, null),
+                List.of(leader, behind, NodeId.of(3)), 300, 60, false, 1, EngineKind.ATOMIX),
             new Fact.NodeStarted(leader, 0, 0),
             new Fact.NodeStarted(behind, 0, 0),
             new Fact.LogShape(leader, 1, 20, 0, runs),

@@ -122,7 +122,15 @@ public final class Degradations {
         250,
         List.of(
             new ClassFigures(
-                RequestKind.WRITE, RequestPriority.NORMAL, answered, 0, 0, refused, 0, 0, null)),
+                RequestKind.WRITE,
+                RequestPriority.NORMAL,
+                answered,
+                0,
+                0,
+                refused,
+                0,
+                0,
+                answered + refused)),
         List.of(
             new PriorityFigures(RequestPriority.CRITICAL, 0, 10, 4_000),
             new PriorityFigures(RequestPriority.NORMAL, 3, answered, 21_000),

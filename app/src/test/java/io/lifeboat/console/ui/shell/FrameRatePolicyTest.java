@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
@@ -65,7 +66,8 @@ class FrameRatePolicyTest {
   @Test
   void drawsRarelyUntilFirstNodeStarts() {
     Facts waiting = new Facts();
-    waiting.add(new Fact.ClusterStarting(List.of(NodeId.of(1)), 500, 100, false, 42, null, null));
+    waiting.add(
+        new Fact.ClusterStarting(List.of(NodeId.of(1)), 500, 100, false, 42, EngineKind.ATOMIX));
     waiting.add(new Fact.NodeStarting(NodeId.of(1)));
 
     assertThat(drawn(waiting.state(), 3)).isEqualTo(6);

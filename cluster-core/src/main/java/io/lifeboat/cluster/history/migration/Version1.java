@@ -17,6 +17,7 @@ public final class Version1 {
 
   /** Changes a fact into what version 2 holds. A fact that is not well formed is left alone. */
   public static void upgrade(ObjectNode fact) {
+    Version1Defaults.upgrade(fact);
     Version1Faults.upgrade(fact);
     Version1Sentences.upgrade(fact);
     if (fact.path("command") instanceof ObjectNode command

@@ -7,7 +7,7 @@ import io.lifeboat.cluster.checker.SafetyProperty;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SlotRow;
 import java.util.List;
@@ -39,7 +39,7 @@ class SlotFactsTest {
                     "n1",
                     null,
                     new Fact.ClusterStarting(
-                        List.of(N1, N2), 500, 100, false, 1, Algorithm.PAXOS, null)));
+                        List.of(N1, N2), 500, 100, false, 1, EngineKind.PAXOS)));
     for (NodeId node : List.of(N1, N2)) {
       SlotFacts facts = new SlotFacts(node);
       for (long slot = 1; slot <= 32; slot++) {

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.Ruling;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.history.HistoryDamagedException;
 import io.lifeboat.cluster.history.HistoryReader;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.Phrase;
@@ -19,11 +20,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 class Version1Test {
@@ -96,6 +101,29 @@ class Version1Test {
 
     assertThat(read(1, died.put("explanation", "as recorded")))
         .isEqualTo(new Fact.NodeDied(NodeId.of(1), Phrase.verbatim("as recorded")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({",, ATOMIX", "PAXOS,, PAXOS", ", ETCD, ETCD"})
+  void startNamesItsEngine(@Nullable String algorithm, @Nullable String engine, EngineKind expected)
+      throws IOException {
+    ObjectNode start = fact("cluster-starting").put("algorithm", algorithm).put("engine", engine);
+    start.put("electionTimeoutMs", 500).put("heartbeatMs", 100).put("flushOnCommit", false);
+    start.put("seed", 7).putArray("nodes");
+
+    assertThat(((Fact.ClusterStarting) read(1, start)).engine()).isEqualTo(expected);
+  }
+
+  @Test
+  void requestsThatEndedStandForThoseThatArrived() {
+    ObjectNode figures = fact("gateway-figures");
+    ArrayNode classes = figures.putArray("classes");
+    classes.addObject().put("full", 1).put("queued", 20).put("refused", 2).put("notKnown", 4);
+    classes.addObject().put("full", 1).put("arrived", 9);
+
+    Version1.upgrade(figures);
+
+    assertThat(figures.findValues("arrived")).map(JsonNode::asInt).containsExactly(7, 9);
   }
 
   @Test

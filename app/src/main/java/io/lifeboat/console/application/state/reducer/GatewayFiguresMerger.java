@@ -93,8 +93,7 @@ final class GatewayFiguresMerger {
   }
 
   private static ClassFigures sum(ClassFigures was, ClassFigures now) {
-    Long before = was.arrived();
-    Long after = now.arrived();
+
     return new ClassFigures(
         now.kind(),
         now.priority(),
@@ -104,7 +103,7 @@ final class GatewayFiguresMerger {
         was.refused() + now.refused(),
         was.failed() + now.failed(),
         was.notKnown() + now.notKnown(),
-        before == null || after == null ? null : Long.valueOf(before + after));
+        was.arrived() + now.arrived());
   }
 
   /** The larger percentile is an upper limit for both periods together. */

@@ -22,7 +22,7 @@ final class NodeLifecycleReducer {
   private NodeLifecycleReducer() {}
 
   static void onClusterStarting(StateBuilder builder, Fact.ClusterStarting f) {
-    if (f.consensus() == Algorithm.RAFT) {
+    if (f.engine().algorithm() == Algorithm.RAFT) {
       // Raft asks before it stands, until a fact says otherwise.
       builder.switchesOn = Set.of(SwitchName.PRE_VOTE);
     }
@@ -37,7 +37,7 @@ final class NodeLifecycleReducer {
             false,
             false,
             null,
-            f.runsOn(),
+            f.engine(),
             DeploymentState.NONE);
     builder.nodes.reset(f.nodes());
   }

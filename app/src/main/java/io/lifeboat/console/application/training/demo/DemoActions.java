@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.command.SwitchCommand.SetTolerance;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
@@ -229,8 +230,7 @@ final class DemoActions {
             state.heartbeatMs(),
             state.flushOnCommit(),
             seed,
-            null,
-            null));
+            EngineKind.ATOMIX));
     for (ObservedNode node : state.nodes()) {
       switch (node.status()) {
         case RUNNING -> feed(executor, new Fact.NodeStarted(node.node(), 0, 0));

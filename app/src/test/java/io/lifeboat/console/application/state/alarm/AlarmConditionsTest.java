@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.LinkTraffic;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
@@ -120,7 +121,7 @@ class AlarmConditionsTest {
   @Test
   void onDelayForLateMemberStartsAtFirstLeader() {
     Facts facts = new Facts();
-    facts.add(new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1, null, null));
+    facts.add(new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1, EngineKind.ATOMIX));
     for (NodeId node : List.of(N1, N2)) {
       facts.add(new Fact.NodeStarting(node));
       facts.add(new Fact.NodeStarted(node, 0, 0));

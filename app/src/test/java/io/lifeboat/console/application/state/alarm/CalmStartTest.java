@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.LinkTraffic;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
@@ -39,7 +40,7 @@ class CalmStartTest {
     int size = seed % 4 < 2 ? 5 : 3;
     List<NodeId> nodes = IntStream.rangeClosed(1, size).mapToObj(NodeId::of).toList();
     Facts facts = new Facts();
-    facts.add(new Fact.ClusterStarting(nodes, 500, 100, false, seed, null, null));
+    facts.add(new Fact.ClusterStarting(nodes, 500, 100, false, seed, EngineKind.ATOMIX));
     nodes.forEach(node -> facts.add(new Fact.NodeStarting(node)));
     facts.add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT));
     long asked = facts.records().getLast().atMicros();

@@ -3,7 +3,7 @@ package io.lifeboat.console.application.state.alarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -55,7 +55,7 @@ class RequestsFailingTest {
         new Facts()
             .add(
                 new Fact.ClusterStarting(
-                    List.of(NodeId.of(1)), 5_000, 100, false, 42, Algorithm.RAFT, null))
+                    List.of(NodeId.of(1)), 5_000, 100, false, 42, EngineKind.ATOMIX))
             .add(new Fact.NodeStarted(NodeId.of(1), 0, 0))
             .ready(1, 1);
     assertThat(history(slow.load(15, Served.WAITING).state())).isEmpty();

@@ -10,9 +10,9 @@ import io.lifeboat.cluster.command.OperatorCommand.RenewCertificates;
 import io.lifeboat.cluster.command.OperatorCommand.ScrubNode;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.CertificateInfo;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FilePart;
@@ -406,8 +406,7 @@ class HeadlineTest {
   void recoveringPaxosNodeDoesNotCountTowardsQuorum() {
     List<NodeId> nodes = List.of(NodeId.of(1), N2, NodeId.of(3));
     Facts facts =
-        new Facts()
-            .add(new Fact.ClusterStarting(nodes, 500, 100, false, 42, Algorithm.PAXOS, null));
+        new Facts().add(new Fact.ClusterStarting(nodes, 500, 100, false, 42, EngineKind.PAXOS));
     nodes.forEach(node -> facts.add(new Fact.NodeStarted(node, 0, 0)));
     facts.ready(1, 11);
     assertThat(facts.state().service().margin()).isOne();

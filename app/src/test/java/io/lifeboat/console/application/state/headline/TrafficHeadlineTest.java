@@ -49,7 +49,15 @@ class TrafficHeadlineTest {
 
   private static ClassFigures writes(RequestPriority priority, int[] ended) {
     return new ClassFigures(
-        RequestKind.WRITE, priority, ended[0], 0, 0, ended[1], ended[2], 0, null);
+        RequestKind.WRITE,
+        priority,
+        ended[0],
+        0,
+        0,
+        ended[1],
+        ended[2],
+        0,
+        ended[0] + ended[1] + ended[2]);
   }
 
   @Test

@@ -57,7 +57,7 @@ final class Truth {
     switch (record.fact()) {
       case Fact.ClusterStarting f -> {
         first = Set.copyOf(f.nodes());
-        paxos = f.algorithm() == Algorithm.PAXOS;
+        paxos = f.engine().algorithm() == Algorithm.PAXOS;
       }
       case Fact.ServiceUnavailable f -> downSinceMicros = f.sinceMicros();
       case Fact.ServiceAvailable _ -> outageMicros = record.atMicros() - downSinceMicros;

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Health;
@@ -187,7 +188,8 @@ class NarrationHistoryTest {
 
     private Fact fact() {
       return switch (random.nextInt(43)) {
-        case 0 -> new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 42, null, null);
+        case 0 ->
+            new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 42, EngineKind.ATOMIX);
         case 1 -> new Fact.NodeStarting(node());
         case 2 -> new Fact.NodeStarted(node(), term(), 5);
         case 3 -> new Fact.NodeStartRefused(node(), Explanation.NO_ANSWER_IN_SECONDS.of(5));

@@ -15,6 +15,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.ClusterReport;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
@@ -64,7 +65,7 @@ public final class PlayedCluster implements Cluster {
   @Override
   public synchronized CompletionStage<Void> start() {
     List<NodeId> nodes = config().nodes();
-    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1, null, null), null);
+    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1, EngineKind.ATOMIX), null);
     for (NodeId node : nodes) {
       tell(new Fact.NodeStarting(node), null);
       tell(new Fact.RoleChanged(node, Role.FOLLOWER, 0), null);

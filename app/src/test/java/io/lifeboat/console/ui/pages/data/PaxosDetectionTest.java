@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.pages.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -18,7 +18,7 @@ class PaxosDetectionTest {
         new Facts()
             .add(
                 new Fact.ClusterStarting(
-                    List.of(NodeId.of(1)), 500, 100, false, 1, Algorithm.PAXOS, null))
+                    List.of(NodeId.of(1)), 500, 100, false, 1, EngineKind.PAXOS))
             .state();
 
     assertThat(FilesModel.parts(state)).containsExactly(FilePart.JOURNAL, FilePart.SEALS);

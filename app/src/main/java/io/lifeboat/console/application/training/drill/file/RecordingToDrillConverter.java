@@ -10,6 +10,8 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fault.Faults;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
@@ -71,11 +73,11 @@ public final class RecordingToDrillConverter {
       }
       if (record.fact() instanceof Fact.ClusterStarting starting) {
         cluster.put("nodes", starting.nodes().size());
-        if (starting.engine() != null) {
-          cluster.put("engine", starting.runsOn().word());
-        }
-        if (starting.algorithm() != null) {
-          cluster.put("algorithm", starting.consensus().word());
+        EngineKind engine = starting.engine();
+        if (!engine.isImplied()) {
+          cluster.put("engine", engine.word());
+        } else if (engine.algorithm() != Algorithm.RAFT) {
+          cluster.put("algorithm", engine.algorithm().word());
         }
       }
       reducer = reducer.next(record);

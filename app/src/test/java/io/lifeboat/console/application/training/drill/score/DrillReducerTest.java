@@ -431,7 +431,7 @@ class DrillReducerTest {
                           criticalRefused,
                           0,
                           0,
-                          null)),
+                          40 + criticalRefused)),
                   List.of(new PriorityFigures(RequestPriority.NORMAL, waiting, 100, 9_000)),
                   Degradations.breaker(BreakerState.CLOSED),
                   0,
