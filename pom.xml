@@ -82,6 +82,8 @@
     <tests.first.skip>${skipTests}</tests.first.skip>
     <tests.exclude>slow,bench</tests.exclude>
     <skipTests>false</skipTests>
+    <!-- Failsafe does not read skipTests by itself. -->
+    <skipITs>${skipTests}</skipITs>
     <!-- JaCoCo puts its agent here. -->
     <argLine></argLine>
     <!-- How many JVMs share the test classes of a module. Integration tests mostly wait, for elections and for windows. -->
