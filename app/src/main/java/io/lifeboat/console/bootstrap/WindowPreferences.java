@@ -107,7 +107,8 @@ final class WindowPreferences {
             appearance.themeProperty(),
             appearance.textScaleProperty(),
             display.reduceMotionProperty(),
-            display.detailsChoice())
+            display.detailsChoice(),
+            window.tourSeen())
         .forEach(choice -> choice.addListener((o, was, is) -> listener.run()));
     display.openedPages().subscribe(listener);
   }
@@ -116,7 +117,7 @@ final class WindowPreferences {
   Preferences captureChoices(Preferences before) {
     Preferences after =
         before
-            .withTourSeen(before.tourSeen() || window.hasSeenTour())
+            .withTourSeen(before.tourSeen() || window.tourSeen().getValue())
             .withTextScale(appearance.normalTextScale())
             .withReduceMotion(display.reduceMotionProperty().get())
             .withView(display.detailsChoice().get(), display.openedPages());

@@ -67,13 +67,24 @@ public final class VisitedConsole {
       Path folder,
       @Nullable Demo demo)
       throws IOException {
-    return open(clusters, config, folder, demo, Language.ENGLISH);
+    return open(clusters, config, folder, demo, seasoned(Language.ENGLISH));
+  }
+
+  /** Opens it with the tour. */
+  public static VisitedConsole openFirstTime(Function<ClusterConfig, Cluster> clusters, Path folder)
+      throws IOException {
+    Preferences none = Preferences.defaults(Language.ENGLISH.locale());
+    return open(clusters, ClusterConfig.defaults(7), folder, null, none);
+  }
+
+  private static Preferences seasoned(Language language) {
+    return Preferences.defaults(language.locale()).withTourSeen(true);
   }
 
   /** Opens it in this language. */
   public static VisitedConsole open(ClusterConfig config, Path folder, Language language)
       throws IOException {
-    return open(EmbeddedCluster::new, config, folder, null, language);
+    return open(EmbeddedCluster::new, config, folder, null, seasoned(language));
   }
 
   private static VisitedConsole open(
@@ -81,10 +92,10 @@ public final class VisitedConsole {
       ClusterConfig config,
       Path folder,
       @Nullable Demo demo,
-      Language language)
+      Preferences preferences)
       throws IOException {
     PreferencesStore preferencesStore = new PreferencesStore(folder.resolve("preferences.json"));
-    preferencesStore.save(Preferences.defaults(language.locale()).withTourSeen(true));
+    preferencesStore.save(preferences);
     return new VisitedConsole(
         folder,
         new ConsoleApplication(
@@ -95,7 +106,7 @@ public final class VisitedConsole {
             },
             new Recordings(folder.resolve("recordings")),
             folder.resolve("data"),
-            language,
+            preferences.language(),
             null));
   }
 

@@ -35,6 +35,21 @@ class SavedChoicesTest extends GuiTest {
   }
 
   @Test
+  void savesEndOfTourAtOnce() throws Exception {
+    VisitedConsole console =
+        VisitedConsole.openFirstTime(config -> new ScriptedCluster(3, true), folder);
+    try {
+      adopt(console.stage());
+      await("the tour", () -> isThere("tour-skip"));
+      assertThat(saved().tourSeen()).isFalse();
+      click("tour-skip");
+      await("the end of the tour", () -> saved().tourSeen());
+    } finally {
+      console.quit();
+    }
+  }
+
+  @Test
   void savesDetailsAndOpenedPagesAtOnce() throws Exception {
     VisitedConsole console =
         VisitedConsole.open(

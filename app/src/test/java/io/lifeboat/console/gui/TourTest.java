@@ -98,7 +98,7 @@ class TourTest extends GuiTest {
     takeTour();
 
     assertThat(isThere("tour-callout")).isFalse();
-    assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
+    assertThat(onFx(() -> console().window().tourSeen().getValue())).isTrue();
     assertThat(state().degradation().tolerance()).isEqualTo(ToleranceLevel.MEDIUM);
   }
 
@@ -109,7 +109,7 @@ class TourTest extends GuiTest {
     openRealCluster(EngineKind.PAXOS);
     takeTour();
 
-    assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
+    assertThat(onFx(() -> console().window().tourSeen().getValue())).isTrue();
   }
 
   @Test
@@ -122,7 +122,7 @@ class TourTest extends GuiTest {
     click("tour-skip-part");
     takeFailoverAndDegradation();
 
-    assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
+    assertThat(onFx(() -> console().window().tourSeen().getValue())).isTrue();
   }
 
   private void takeTour() throws Exception {
@@ -358,7 +358,7 @@ class TourTest extends GuiTest {
     firstStart(1440, 900);
     press(KeyCode.ESCAPE);
     assertThat(isThere("tour-callout")).isFalse();
-    assertThat(onFx(() -> console().window().hasSeenTour())).isTrue();
+    assertThat(onFx(() -> console().window().tourSeen().getValue())).isTrue();
 
     press(KeyCode.SHORTCUT, KeyCode.K);
     await("the palette", () -> isThere("palette-field"));

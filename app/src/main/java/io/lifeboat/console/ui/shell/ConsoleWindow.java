@@ -64,6 +64,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCombination;
@@ -595,8 +596,8 @@ public final class ConsoleWindow implements Navigator {
   }
 
   /** Whether the tour was finished or skipped in this window. */
-  public boolean hasSeenTour() {
-    return overlays.hasSeenTour();
+  public ObservableValue<Boolean> tourSeen() {
+    return overlays.tourSeen();
   }
 
   /** Opens the panel that a tour step describes. */

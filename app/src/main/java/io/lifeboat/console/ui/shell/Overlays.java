@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -40,7 +42,7 @@ final class Overlays {
   private final Lazy<TeamBar> team;
   private final Label closingNotice;
   private final StackPane form = new StackPane();
-  private boolean tourSeen;
+  private final BooleanProperty tourSeen = new SimpleBooleanProperty();
 
   /**
    * Creates the overlays, all closed.
@@ -78,7 +80,7 @@ final class Overlays {
     layer = new OverlayLayer(message, List.of(form, palette, help));
     // The keyboard cannot leave an open form. From the speaker's view, it must not dim the stage.
     body.disableProperty().bind(form.visibleProperty().and(layer.isInView().not()));
-    tour = new TourView(i18n, tourHost, () -> tourSeen = true);
+    tour = new TourView(i18n, tourHost, () -> tourSeen.set(true));
     holdOverlay = new BlockingOverlay("held", root, i18n);
     holdOverlay.setMessage(InstructorMsg.HELD, false);
     team =
@@ -121,7 +123,7 @@ final class Overlays {
     return tour;
   }
 
-  boolean hasSeenTour() {
+  ObservableValue<Boolean> tourSeen() {
     return tourSeen;
   }
 
