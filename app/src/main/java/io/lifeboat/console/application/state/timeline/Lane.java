@@ -105,7 +105,7 @@ public final class Lane<V> {
     return new Lane<>(instant ? closed : closed.plus(last), null);
   }
 
-  private long lastEndMicros() {
+  long lastEndMicros() {
     return closed.isEmpty() ? Long.MIN_VALUE : closed.get(closed.size() - 1).endMicros(0);
   }
 }

@@ -92,8 +92,10 @@ public final class TimelineReducer {
   /** Marks the service as unavailable from a time before this fact. */
   public static TimelineState markUnavailable(
       TimelineState before, long sinceMicros, long sequence) {
+    // The answer that ended the last outage may have been reported after this one began.
+    long fromMicros = Math.max(sinceMicros, before.stalls().lastEndMicros() + 1);
     return before.withClients(
-        before.clients().withValueSince(ClientAvailability.UNAVAILABLE, sinceMicros, sequence),
+        before.clients().withValueSince(ClientAvailability.UNAVAILABLE, fromMicros, sequence),
         before.stalls().withValue(ClientAvailability.UNAVAILABLE, sinceMicros, sequence));
   }
 

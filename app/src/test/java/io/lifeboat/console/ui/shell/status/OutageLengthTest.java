@@ -94,6 +94,18 @@ class OutageLengthTest {
   }
 
   @Test
+  void answerThatIsReportedLateStillEndsOutage() {
+    stall(1);
+    long answeredMicros = facts.state().nowMicros();
+    facts.pause(40).add(new Fact.ServiceAvailable(1_000));
+    facts.pause(220).add(new Fact.ServiceUnavailable(answeredMicros));
+    facts.pause(20).add(new Fact.ServiceAvailable(281));
+
+    assertThat(english(facts.state().record().events().getLast().title()))
+        .isEqualTo("Clients are served again, after 281 ms.");
+  }
+
+  @Test
   void outageNeedsNoUnansweredRequest() {
     loseQuorum();
     pass(10, Served.REFUSED);
