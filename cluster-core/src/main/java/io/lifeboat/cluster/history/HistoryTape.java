@@ -37,7 +37,9 @@ public final class HistoryTape implements Closeable {
     if (end < 0 && first.length < MAX_HEADER_BYTES && file.end() == GzipInput.End.CUT_SHORT) {
       throw damaged(1, 1, FileError.GZIP_CUT_SHORT.of());
     }
-    if (end >= 0 && !Utf8.isWellFormed(first, 0, end)) {
+    if (end >= 0
+        && (!Utf8.isWellFormed(first, 0, end)
+            || Bytes.contains(Arrays.copyOf(first, end), (byte) 0))) {
       throw damaged(1, 1, FileError.LINE_NOT_UTF_8.of());
     }
     String line = end < 0 ? "" : TextFile.decodeLeniently(Arrays.copyOf(first, end));

@@ -23,6 +23,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoryFileTest {
   private static final InstantSource NOON =
@@ -85,10 +87,11 @@ class HistoryFileTest {
     }
   }
 
-  @Test
-  void namesEncodingOfFileSavedAsUtf16() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"\uFEFF", ""})
+  void namesEncodingOfFileSavedAsUtf16(String mark) throws IOException {
     write(SampleFacts.all(), HistoryWriter.DEFAULT_MAX_BYTES, 1_000);
-    String text = "\uFEFF" + Files.readString(file);
+    String text = mark + Files.readString(file);
 
     for (Charset saved : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
       Files.writeString(file, text, saved);

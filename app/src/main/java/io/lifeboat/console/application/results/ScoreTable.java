@@ -57,8 +57,11 @@ public record ScoreTable(
         case ScoredFile.WithoutDrill _ -> withoutDrill++;
       }
     }
-    // Of equal copies, the original usually has the shortest name.
-    scored.sort(Scored.LONGEST_FIRST.thenComparingInt(each -> each.attempt().file().length()));
+    // Of equal copies, the original agrees with its events, and usually has the shortest name.
+    scored.sort(
+        Scored.LONGEST_FIRST
+            .thenComparing(each -> each.attempt().result().score().discrepancy().isPresent())
+            .thenComparingInt(each -> each.attempt().file().length()));
     List<Scored> kept = new ArrayList<>();
     for (Scored next : scored) {
       Scored original = kept.stream().filter(next::isCopyOf).findFirst().orElse(null);
@@ -122,6 +125,12 @@ public record ScoreTable(
   /** The remarks on files, one line each. */
   public List<String> notes(Messages messages) {
     List<Text> notes = new ArrayList<>(problems.stream().map(FileProblem::text).toList());
+    for (Attempt each : attempts) {
+      each.result()
+          .score()
+          .discrepancy()
+          .ifPresent(why -> notes.add(Text.of(ResultMsg.FILE_DISCREPANCY, each.file(), why)));
+    }
     if (withoutDrill > 0) {
       notes.add(Text.of(ResultMsg.WITHOUT_DRILL, withoutDrill));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.LogbookCommand.FinalScore;
 import io.lifeboat.cluster.history.FactJson;
+import io.lifeboat.console.application.results.ScoreTable;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
@@ -12,6 +13,7 @@ import io.lifeboat.console.application.training.drill.score.DrillScore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,30 @@ class FinalScoreTest {
         .endsWith("its events give 70 of 70 points and pass");
   }
 
+  @ParameterizedTest
+  @CsvSource({"99, 70, true", "40, 70, true", "-1, 70, false"})
+  void impossibleResultGivesWayToTheEvents(int points, int of, boolean passed) throws IOException {
+    DrillScore score = recorded(DrillRun.model().script(new FinalScore(points, of, passed)));
+
+    assertThat(score.toFinalScore()).isEqualTo(new FinalScore(70, 70, true));
+    assertThat(score.discrepancy().map(ENGLISH::format).orElseThrow()).contains("impossible");
+  }
+
+  @Test
+  void tableNamesEditedResultAndPrefersTheOriginal() throws IOException {
+    Path edited = write("a.lifeboat", DrillRun.model().script(new FinalScore(60, 70, true)));
+    Path original =
+        write("original.lifeboat", DrillRun.model().script(new FinalScore(70, 70, true)));
+
+    assertThat(ScoreTable.read(List.of(edited)).notes(ENGLISH))
+        .singleElement()
+        .asString()
+        .contains("a.lifeboat", "its events give 70 of 70 points");
+    assertThat(ScoreTable.read(List.of(edited, original)).attempts())
+        .map(each -> each.result().score().points())
+        .containsExactly(70);
+  }
+
   @Test
   void passStandsAgainstLaterDisqualification() throws IOException {
     DrillRun run = DrillRun.begun().end(DrillEnd.GIVEN_UP).script(new FinalScore(70, 70, true));
@@ -64,15 +90,15 @@ class FinalScoreTest {
 
   /** The score that the live run and both readers of its recording agree on. */
   private DrillScore recorded(DrillRun run) throws IOException {
-    Path file =
-        Files.write(
-            folder.resolve("drill.lifeboat"),
-            Stream.concat(
-                    Stream.of("{\"lifeboatHistory\":2}"),
-                    run.records().stream().map(FactJson::toLine))
-                .toList());
+    Path file = write("drill.lifeboat", run);
     assertThat(RecordedScore.of(file).score()).contains(run.score());
     assertThat(RecordedScore.untilDrillEnds(file, _ -> {}).score()).contains(run.score());
     return run.score();
+  }
+
+  private Path write(String name, DrillRun run) throws IOException {
+    Stream<String> facts = run.records().stream().map(FactJson::toLine);
+    return Files.write(
+        folder.resolve(name), Stream.concat(Stream.of("{\"lifeboatHistory\":2}"), facts).toList());
   }
 }

@@ -91,6 +91,7 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
   private static @Nullable Text ofFailure(DrillProgress progress, DrillScore score) {
     if (score.disqualification() == null) {
       return score.lines().stream()
+          .filter(line -> line.kind() != DrillScore.Kind.RECORDED && line.points() < line.of())
           .max(Comparator.comparingInt(line -> line.of() - line.points()))
           .map(line ->
               Text.of(

@@ -7,6 +7,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.trainee.Attendance;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,13 +92,28 @@ public record DrillScore(
     if (recorded.equals(toFinalScore())) {
       return this;
     }
-    Text why =
-        Text.of(
-            passed() ? DrillMsg.LINE_RECORDED_PASSES : DrillMsg.LINE_RECORDED_FAILS, points, of);
+    boolean reachesMark = percent(recorded.points(), recorded.of()) >= passPercent;
+    boolean isPossible =
+        recorded.points() >= 0
+            && recorded.points() <= recorded.of()
+            && (reachesMark || !recorded.passed());
+    return isPossible
+        ? with(recorded, passed() ? DrillMsg.LINE_RECORDED_PASSES : DrillMsg.LINE_RECORDED_FAILS)
+        : with(toFinalScore(), DrillMsg.LINE_RECORDED_IMPOSSIBLE);
+  }
+
+  private DrillScore with(FinalScore recorded, DrillMsg why) {
     Line difference =
-        new Line(Kind.RECORDED, "", recorded.points() - points, recorded.of() - of, why);
+        new Line(
+            Kind.RECORDED,
+            "",
+            recorded.points() - points,
+            recorded.of() - of,
+            Text.of(why, points, of));
     boolean isDisqualified =
-        !recorded.passed() && percent(recorded.points(), recorded.of()) >= passPercent;
+        !recorded.passed()
+            && (disqualification != null
+                || percent(recorded.points(), recorded.of()) >= passPercent);
     return new DrillScore(
         drill,
         seed,
@@ -113,6 +129,11 @@ public record DrillScore(
         times,
         missing,
         attendance);
+  }
+
+  /** Why the recorded result and that of the events differ; empty if they do not. */
+  public Optional<Text> discrepancy() {
+    return lines.stream().filter(line -> line.kind() == Kind.RECORDED).map(Line::why).findFirst();
   }
 
   /** False while the drill runs. */
