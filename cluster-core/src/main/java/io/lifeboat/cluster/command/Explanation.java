@@ -39,7 +39,6 @@ public enum Explanation implements Template {
   PAXOS_REJOINED,
 
   // etcd
-  EFFECT_CONFIRMED(TEXT),
   NEEDS_ETCD,
   ETCD_MISSING,
   ETCD_MISSING_PACKAGE(TEXT),

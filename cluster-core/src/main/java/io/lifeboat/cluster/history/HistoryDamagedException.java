@@ -25,10 +25,6 @@ public final class HistoryDamagedException extends IOException {
    * @param column counted from 1
    */
   public record Damage(long line, int column, Phrase phrase) {
-    /** Damage whose message has no translation. */
-    public Damage(long line, int column, String message) {
-      this(line, column, Phrase.verbatim(message));
-    }
 
     /** The reason in English. */
     public String message() {

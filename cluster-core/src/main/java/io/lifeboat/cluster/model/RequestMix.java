@@ -23,17 +23,13 @@ public record RequestMix(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean shop) {
   /** Only normal priority and linearizable reads. */
-  public static final RequestMix PLAIN = new RequestMix(0, 0, 0, 0);
+  public static final RequestMix PLAIN = new RequestMix(0, 0, 0, 0, false);
 
   /** Some requests of every class, to show how each is handled. */
-  public static final RequestMix VARIED = new RequestMix(20, 30, 5, 20);
+  public static final RequestMix VARIED = new RequestMix(20, 30, 5, 20, false);
 
   /** Checkouts, product pages, searches and recommendations, also during an overload. */
   public static final RequestMix SHOP = new RequestMix(0, 0, 0, 0, true);
-
-  public RequestMix(int criticalPercent, int batchPercent, int scanPercent, int localPercent) {
-    this(criticalPercent, batchPercent, scanPercent, localPercent, false);
-  }
 
   public RequestMix {
     requirePercent("criticalPercent", criticalPercent);

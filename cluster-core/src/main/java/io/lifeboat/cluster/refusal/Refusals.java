@@ -16,8 +16,8 @@ public final class Refusals {
 
   /** Empty if the cluster would try the command. */
   public static Optional<Outcome.Fail> of(Command command, ClusterState state) {
-    MemberRules members = new MemberRules(state);
     NodeRules nodes = new NodeRules(state);
+    MemberRules members = new MemberRules(state, nodes);
     return switch (command) {
       case OperatorCommand.AddNode c -> members.add(c.node());
       case OperatorCommand.RemoveNode c -> members.remove(c.node());

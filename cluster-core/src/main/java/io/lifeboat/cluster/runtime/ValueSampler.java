@@ -144,7 +144,7 @@ final class ValueSampler {
         CompletableFuture<Excerpt> answer =
             replica
                 .probe()
-                .excerpt(new Excerpt.Query(reached, keys, prefixes))
+                .excerpt(new Excerpt.Query(reached, keys, prefixes, ""))
                 .thenApply(excerpt -> {
                   answerMicros.add(context.facts.nowMicros() - askedMicros);
                   return excerpt;

@@ -137,7 +137,7 @@ public final class ClusterFields {
     int batch = share(fields, BATCH, before.batchPercent(), critical);
     int scan = share(fields, SCANS, before.scanPercent(), 0);
     int local = share(fields, LOCAL, before.localPercent(), scan);
-    return new RequestMix(critical, batch, scan, local);
+    return new RequestMix(critical, batch, scan, local, false);
   }
 
   private static int share(

@@ -39,13 +39,13 @@ public final class WorkloadGenerator {
   /**
    * For a burst on a load without priorities, so that there is something to shed and to protect.
    */
-  private static final RequestMix BURST_PRIORITIES = new RequestMix(10, 40, 0, 0);
+  private static final RequestMix BURST_PRIORITIES = new RequestMix(10, 40, 0, 0, false);
 
   /** Without batch requests, twice the capacity fits, and leaves a little for some of them. */
-  private static final RequestMix OVERLOAD_MIX = new RequestMix(15, 55, 15, 5);
+  private static final RequestMix OVERLOAD_MIX = new RequestMix(15, 55, 15, 5, false);
 
   /** Local reads would bypass the queue, and make a service in a retry storm look available. */
-  private static final RequestMix IMPATIENT_MIX = new RequestMix(15, 55, 15, 0);
+  private static final RequestMix IMPATIENT_MIX = new RequestMix(15, 55, 15, 0, false);
 
   /**
    * In a storm, fewer keys would always have open attempts, which the check of linearizability must

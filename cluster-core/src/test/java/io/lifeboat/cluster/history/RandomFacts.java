@@ -57,7 +57,7 @@ final class RandomFacts {
           random.nextInt(101),
           1 + random.nextInt(100_000),
           16 + random.nextInt(65_521),
-          random.nextBoolean() ? null : new RequestMix(random.nextInt(51), 20, 30, 40));
+          random.nextBoolean() ? null : new RequestMix(random.nextInt(51), 20, 30, 40, false));
     }
     if (type == SlotRow.class) {
       return SlotRow.of(

@@ -116,7 +116,7 @@ class GatewayCostTest {
   void policyLimitsAndRetriesAddLittleOverhead() throws Exception {
     WorkloadSettings load =
         new WorkloadSettings(true, RATE, 50, 1_000, 100, null)
-            .withMix(new RequestMix(100, 0, 0, 0));
+            .withMix(new RequestMix(100, 0, 0, 0, false));
     ClusterConfig config =
         ClusterConfig.defaults(SEED)
             .withSize(3)

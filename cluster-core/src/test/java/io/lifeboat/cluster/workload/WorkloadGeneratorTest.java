@@ -136,7 +136,7 @@ class WorkloadGeneratorTest {
     load.apply(
         WorkloadSettings.DEFAULT
             .withOperationsPerSecond(5_000)
-            .withMix(new RequestMix(100, 0, 0, 0)));
+            .withMix(new RequestMix(100, 0, 0, 0, false)));
 
     await().atMost(PATIENCE).until(load::inFlight, count -> count > Gateway.CRITICAL_RESERVE);
   }

@@ -65,7 +65,7 @@ public final class ChangeState extends Fault<NemesisCommand.ChangeState> {
             .max(Comparator.comparingLong(ReplicaView::lastIndex))
             .orElseGet(process::probe);
     return newest
-        .excerpt(new Excerpt.Query(Long.MAX_VALUE, List.of(command.key()), List.of()))
+        .excerpt(new Excerpt.Query(Long.MAX_VALUE, List.of(command.key()), List.of(), ""))
         .thenComposeAsync(
             held ->
                 held.values().isEmpty()

@@ -23,9 +23,6 @@ public record Excerpt(
    * @param after only later keys are listed
    */
   public record Query(long index, List<String> keys, List<String> prefixes, String after) {
-    public Query(long index, List<String> keys, List<String> prefixes) {
-      this(index, keys, prefixes, "");
-    }
 
     /** The lowest key that may be listed for this prefix. */
     public String start(String prefix) {

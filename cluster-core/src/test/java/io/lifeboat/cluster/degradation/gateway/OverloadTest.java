@@ -30,7 +30,7 @@ class OverloadTest {
   static final List<String> POLICIES =
       List.of("conservative", "availability-first", "cost-first", "built-in");
 
-  private static final RequestMix MIXED = new RequestMix(10, 40, 0, 0);
+  private static final RequestMix MIXED = new RequestMix(10, 40, 0, 0, false);
   private static final ScriptEngines ENGINES = new ScriptEngines();
 
   record Load(int capacity, int offered, RequestMix mix) {

@@ -21,7 +21,7 @@ class ExcerptTest {
   }
 
   private Excerpt excerpt(long at, String... keys) {
-    return probe.excerpt(new Excerpt.Query(at, List.of(keys), List.of("k9999"))).join();
+    return probe.excerpt(new Excerpt.Query(at, List.of(keys), List.of("k9999"), "")).join();
   }
 
   @Test

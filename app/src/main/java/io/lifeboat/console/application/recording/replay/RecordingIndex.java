@@ -8,6 +8,7 @@ import io.lifeboat.cluster.history.HistoryLine;
 import io.lifeboat.cluster.history.HistoryOrder;
 import io.lifeboat.cluster.history.HistoryTape;
 import io.lifeboat.cluster.text.FileError;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.recording.replay.Checkpoints.Checkpoint;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.ReplayMsg;
@@ -272,7 +273,7 @@ public final class RecordingIndex implements AutoCloseable {
       return;
     }
     log.warn("The recording cannot be read on", e);
-    stopAtDamage(new Damage(progress().lines() + 2L, 1, e.toString()));
+    stopAtDamage(new Damage(progress().lines() + 2L, 1, Phrase.verbatim(e.toString())));
   }
 
   private void complete(long offset) throws IOException {

@@ -137,23 +137,9 @@ public final class Panels {
     chosen.forEach((name, id) -> {
       Deck deck = decks.get(name);
       if (deck != null) {
-        deck.select(name.equals(WindowLayout.PAGES) ? enter(id) : enterWithin(name, deck, id));
+        deck.select(name.equals(WindowLayout.PAGES) ? enter(id) : id);
       }
     });
-  }
-
-  /**
-   * Opens a place that lies in this deck or in the page of its name, and returns the id to select.
-   */
-  private String enterWithin(String deckName, Deck deck, String name) {
-    Place place = places.get(name);
-    Slot slot = place == null ? null : panels.get(place.panel());
-    // The place of the link matrix would leave the saved page.
-    boolean isInside =
-        slot != null
-            && !name.equals(slot.panel.id())
-            && (slot.deck.equals(deck) || slot.panel.id().equals(deckName));
-    return isInside ? enter(name) : name;
   }
 
   /** The descriptions of the visible panels. */
