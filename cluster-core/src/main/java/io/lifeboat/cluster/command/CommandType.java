@@ -1,8 +1,10 @@
 package io.lifeboat.cluster.command;
 
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * A kind of command: a constant of {@link CommandKind}, or a fault. Faults describe themselves, and
@@ -27,6 +29,11 @@ public interface CommandType {
   String word();
 
   Description description();
+
+  /** Whether it is a fault of such a kind. */
+  default boolean causes(Predicate<FaultKind> kind) {
+    return false;
+  }
 
   default Command create(Arguments arguments) {
     return arguments.toRecord(description().type());

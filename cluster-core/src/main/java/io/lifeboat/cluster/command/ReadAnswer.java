@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReadAnswer(
     @Nullable String value, long index, @Nullable NodeId replica, boolean isWrong) {
-  public ReadAnswer(@Nullable String value, long index, @Nullable NodeId replica) {
-    this(value, index, replica, false);
-  }
 
   /** The explanation for an outcome. */
   public Phrase toPhrase() {
@@ -29,7 +26,7 @@ public record ReadAnswer(
 
   /** The same answer without the verdict on its replica. */
   public ReadAnswer withoutVerdict() {
-    return new ReadAnswer(value, index, replica);
+    return new ReadAnswer(value, index, replica, false);
   }
 
   /** The answer in an outcome; null when the read was not answered. */

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.refusal.rules.NodeRules;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,11 @@ public abstract class FaultDefinition<C extends NemesisCommand.Inject> implement
   @Override
   public final Description description() {
     return described.command();
+  }
+
+  @Override
+  public final boolean causes(Predicate<FaultKind> kind) {
+    return kind.test(described.kind());
   }
 
   /** Why it is impossible now. The console and the cluster both ask, each with what it knows. */

@@ -42,10 +42,6 @@ public final class Faults {
     return of(command).map(FaultDefinition::described);
   }
 
-  public static boolean isDamage(Command command) {
-    return describe(command).filter(fault -> fault.kind().isDamage()).isPresent();
-  }
-
   /** The first fault of this kind. All of them have the same remedy. */
   public static FaultDescription describeActive(FaultKind kind) {
     return ALL.stream()

@@ -46,15 +46,6 @@ public final class FactJson {
     return MAPPER.writeValueAsString(fact);
   }
 
-  /**
-   * Reads one line back.
-   *
-   * @throws MalformedFactException when it is not exactly one fact
-   */
-  public static FactRecord fromLine(String line) {
-    return read(line, FactRecord.class);
-  }
-
   /** Reads one line of UTF-8 without decoding it to a string first. */
   static FactRecord fromBytes(byte[] bytes, int from, int length) {
     try {
@@ -87,7 +78,8 @@ public final class FactJson {
     return new MalformedFactException(column, JsonErrors.describe(e), e);
   }
 
-  static <T> T read(String line, Class<T> type) {
+  /** Throws {@link MalformedFactException} unless the line is exactly one such value. */
+  public static <T> T read(String line, Class<T> type) {
     @Nullable T value;
     try {
       value = MAPPER.readValue(line, type);

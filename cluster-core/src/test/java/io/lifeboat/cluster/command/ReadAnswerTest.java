@@ -19,21 +19,21 @@ class ReadAnswerTest {
         "x (index 5), as n2 has it; may be behind"
       })
   void roundTripsThroughOutcome(String value) {
-    ReadAnswer linearizable = new ReadAnswer(value, 7, null);
-    ReadAnswer stale = new ReadAnswer(value, 7, NodeId.of(2));
+    ReadAnswer linearizable = new ReadAnswer(value, 7, null, false);
+    ReadAnswer stale = new ReadAnswer(value, 7, NodeId.of(2), false);
     assertThat(ReadAnswer.of(new Outcome.Ok(linearizable.toPhrase()))).isEqualTo(linearizable);
     assertThat(ReadAnswer.of(new Outcome.Ok(stale.toPhrase()))).isEqualTo(stale);
   }
 
   @Test
   void absentKeyHasNoValue() {
-    ReadAnswer none = new ReadAnswer(null, 0, null);
+    ReadAnswer none = new ReadAnswer(null, 0, null, false);
     assertThat(none.toPhrase()).hasToString("no value");
     assertThat(ReadAnswer.of(new Outcome.Ok(Explanation.READ_NOTHING.of()))).isEqualTo(none);
     assertThat(
             ReadAnswer.of(
                 new Outcome.Ok(Explanation.MAY_BE_BEHIND.of(Explanation.READ_NOTHING.of(), "n3"))))
-        .isEqualTo(new ReadAnswer(null, 0, NodeId.of(3)));
+        .isEqualTo(new ReadAnswer(null, 0, NodeId.of(3), false));
   }
 
   @Test

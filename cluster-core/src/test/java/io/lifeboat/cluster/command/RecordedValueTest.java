@@ -31,10 +31,10 @@ class RecordedValueTest {
 
   @Test
   void staleAnswerKeepsIndexAndReplica() {
-    Outcome read = new Outcome.Ok(new ReadAnswer(LONG, 7, NodeId.of(2)).toPhrase());
+    Outcome read = new Outcome.Ok(new ReadAnswer(LONG, 7, NodeId.of(2), false).toPhrase());
 
     assertThat(ReadAnswer.of(RecordedValue.of(read)))
-        .isEqualTo(new ReadAnswer(RecordedValue.of(LONG), 7, NodeId.of(2)));
+        .isEqualTo(new ReadAnswer(RecordedValue.of(LONG), 7, NodeId.of(2), false));
   }
 
   @Test

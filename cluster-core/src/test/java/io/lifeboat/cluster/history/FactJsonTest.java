@@ -38,7 +38,8 @@ class FactJsonTest {
 
   @Test
   void readsEveryKindFromGoldenFile() throws IOException {
-    List<FactRecord> read = golden().lines().map(FactJson::fromLine).toList();
+    List<FactRecord> read =
+        golden().lines().map(line -> FactJson.read(line, FactRecord.class)).toList();
 
     assertThat(read).isEqualTo(SampleFacts.all());
   }
@@ -74,8 +75,8 @@ class FactJsonTest {
         String line = FactJson.toLine(fact);
 
         assertThat(line).doesNotContain("\n");
-        assertThat(FactJson.fromLine(line)).isEqualTo(fact);
-        assertThat(FactJson.toLine(FactJson.fromLine(line))).isEqualTo(line);
+        assertThat(FactJson.read(line, FactRecord.class)).isEqualTo(fact);
+        assertThat(FactJson.toLine(FactJson.read(line, FactRecord.class))).isEqualTo(line);
       }
     }
   }
@@ -108,7 +109,7 @@ class FactJsonTest {
         "{\"sequence\":1,|ends too early",
       })
   void rejectsMalformedFactLine(String line, String named) {
-    assertThatThrownBy(() -> FactJson.fromLine(line))
+    assertThatThrownBy(() -> FactJson.read(line, FactRecord.class))
         .isInstanceOf(MalformedFactException.class)
         .hasMessageContaining(named);
   }
@@ -128,6 +129,6 @@ class FactJsonTest {
             1, 1, FactRecord.CONDUCTOR, id, new Fact.CommandRequested(id, hint, null, "Ada"));
 
     assertThat(FactJson.toLine(named)).contains("\"name\":\"Ada\"");
-    assertThat(FactJson.fromLine(FactJson.toLine(named))).isEqualTo(named);
+    assertThat(FactJson.read(FactJson.toLine(named), FactRecord.class)).isEqualTo(named);
   }
 }

@@ -30,7 +30,7 @@ class PhraseJsonTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "no value", "a (index 3)", "a, as n2 has it; may be behind"})
   void readKeepsValueThatLooksLikeSentence(String value) {
-    ReadAnswer answer = new ReadAnswer(value, 7, NodeId.of(1));
+    ReadAnswer answer = new ReadAnswer(value, 7, NodeId.of(1), false);
 
     assertThat(ReadAnswer.of(roundTrip(new Outcome.Ok(answer.toPhrase())))).isEqualTo(answer);
   }

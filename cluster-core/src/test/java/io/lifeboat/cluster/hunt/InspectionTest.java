@@ -270,7 +270,8 @@ class InspectionTest {
         case OperatorCommand.RestoreBackup _ when flaw == Flaw.RESTORE_REFUSED -> REFUSED;
         case OperatorCommand.ClientRead read ->
             new Outcome.Ok(
-                new ReadAnswer(keys.contains(read.key()) ? "written" : null, 1, null).toPhrase());
+                new ReadAnswer(keys.contains(read.key()) ? "written" : null, 1, null, false)
+                    .toPhrase());
         default -> {
           carryOut(command);
           yield Outcome.Ok.PLAIN;

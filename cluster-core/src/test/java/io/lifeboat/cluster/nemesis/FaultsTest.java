@@ -123,7 +123,7 @@ public class FaultsTest {
             null,
             new Fact.CommandRequested(new CommandId("c1"), command, null, null));
 
-    assertThat(FactJson.fromLine(FactJson.toLine(record))).isEqualTo(record);
+    assertThat(FactJson.read(FactJson.toLine(record), FactRecord.class)).isEqualTo(record);
     assertThat(Faults.of(command).orElseThrow()).isSameAs(fault);
     assertThat(fault.create(Arguments.of(command))).isEqualTo(command);
     assertThat(CommandKind.findOutOfRange(command)).isEmpty();
@@ -156,7 +156,7 @@ public class FaultsTest {
 
   @Test
   void damageIsWhatLeavesAReplicaWrong() {
-    assertThat(commands().filter(Faults::isDamage))
+    assertThat(commands().filter(command -> CommandType.of(command).causes(FaultKind::isDamage)))
         .map(command ->
             CommandType.of(command).word() + " " + Faults.describe(command).orElseThrow().defect())
         .containsExactlyInAnyOrder(

@@ -306,7 +306,7 @@ class OutsideClientsTest {
       for (Fact fact : facts.all(type)) {
         String line = FactJson.toLine(new FactRecord(1, 1, FactRecord.CONDUCTOR, null, fact));
         assertThat(line.length()).isLessThan(16_000);
-        assertThat(FactJson.fromLine(line).fact()).isEqualTo(fact);
+        assertThat(FactJson.read(line, FactRecord.class).fact()).isEqualTo(fact);
       }
     }
   }

@@ -157,8 +157,19 @@ public final class Facts {
       @Nullable Long remainingMs,
       @Nullable String evidence,
       String cause) {
-    List<NodeId> targets = List.of(NodeId.of(node));
     Phrase why = evidence == null ? Phrase.EMPTY : Phrase.verbatim(evidence);
+    return explainedFault(id, kind, node, phase, remainingMs, why, cause);
+  }
+
+  public Facts explainedFault(
+      String id,
+      FaultKind kind,
+      int node,
+      FaultPhase phase,
+      @Nullable Long remainingMs,
+      Phrase why,
+      String cause) {
+    List<NodeId> targets = List.of(NodeId.of(node));
     return add(new Fact.FaultChanged(id, kind, targets, phase, remainingMs, why), cause);
   }
 

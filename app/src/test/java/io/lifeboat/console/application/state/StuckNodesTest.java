@@ -175,7 +175,7 @@ class StuckNodesTest {
 
   @Test
   void readThroughTheGatewayShowsItsPriorityAndAStaleAnswer() {
-    Outcome.Ok stale = new Outcome.Ok(new ReadAnswer("v", 17, N3).toPhrase());
+    Outcome.Ok stale = new Outcome.Ok(new ReadAnswer("v", 17, N3, false).toPhrase());
     Facts facts =
         Facts.healthy(3)
             .requested("c1", new OperatorCommand.ClientRead("k", RequestPriority.BATCH))

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.FactJson;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ScenarioParser;
@@ -206,7 +207,7 @@ class FileErrorTest {
     }
     assertKnown(
         lines.stream()
-            .map(line -> Phrase.of(catchThrowable(() -> FactJson.fromLine(line))))
+            .map(line -> Phrase.of(catchThrowable(() -> FactJson.read(line, FactRecord.class))))
             .toList());
   }
 }

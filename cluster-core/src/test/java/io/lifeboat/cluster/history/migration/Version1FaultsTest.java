@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.FactJson;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.JsonMappers;
@@ -49,7 +50,7 @@ class Version1FaultsTest {
 
     Version1Faults.upgrade((ObjectNode) line.path("fact"));
 
-    assertThat(FactJson.fromLine(line.toString()).fact())
+    assertThat(FactJson.read(line.toString(), FactRecord.class).fact())
         .isEqualTo(new Fact.CommandRequested(new CommandId("c1"), expected, null, null));
   }
 

@@ -1,10 +1,11 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
-import io.lifeboat.cluster.fault.Faults;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -272,7 +273,8 @@ public final class Talk {
       return List.of();
     }
     question.commands.add(command);
-    return Faults.isDamage(command) && state.switchesOn().contains(SwitchName.AUTO_REPAIR)
+    return CommandType.of(command).causes(FaultKind::isDamage)
+            && state.switchesOn().contains(SwitchName.AUTO_REPAIR)
         ? List.of(new SetSwitch(SwitchName.AUTO_REPAIR, false))
         : List.of();
   }

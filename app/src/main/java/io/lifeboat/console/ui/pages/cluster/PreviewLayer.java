@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.pages.cluster;
 
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.DisturbLinks;
@@ -13,8 +14,7 @@ import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.OperatorCommand.RemoveNode;
 import io.lifeboat.cluster.command.OperatorCommand.RestartNode;
 import io.lifeboat.cluster.command.OperatorCommand.StopNode;
-import io.lifeboat.cluster.fault.FaultDescription;
-import io.lifeboat.cluster.fault.Faults;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -56,10 +56,10 @@ final class PreviewLayer extends Group {
   }
 
   private static boolean isOnProcessOrFiles(Command command) {
-    FaultDescription fault = Faults.describe(command).orElseThrow();
-    return fault.command().targets().isNode()
-        && (fault.command().family() == Description.Family.PROCESSES
-            || fault.kind().damagesFiles());
+    CommandType type = CommandType.of(command);
+    return type.description().targets().isNode()
+        && (type.description().family() == Description.Family.PROCESSES
+            || type.causes(FaultKind::damagesFiles));
   }
 
   /** The sides that the command would leave, which the ring shows in place of the present ones. */

@@ -2,8 +2,9 @@ package io.lifeboat.console.ui.pages.data;
 
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.fault.Faults;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -88,6 +89,7 @@ final class RepairHistory extends VBox {
   }
 
   private static boolean isDamageTo(Command command, NodeId node) {
-    return Faults.isDamage(command) && Arguments.of(command).node().equals(node);
+    return CommandType.of(command).causes(FaultKind::isDamage)
+        && Arguments.of(command).node().equals(node);
   }
 }

@@ -170,7 +170,7 @@ class ReplayCostTest {
     while (!lines.get(ready).contains("\"leader-ready\"")) {
       ready++;
     }
-    FactRecord leader = FactJson.fromLine(lines.get(ready));
+    FactRecord leader = FactJson.read(lines.get(ready), FactRecord.class);
     FactRecord begins =
         new FactRecord(
             leader.sequence(),

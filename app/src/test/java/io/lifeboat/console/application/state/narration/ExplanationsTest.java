@@ -63,7 +63,7 @@ class ExplanationsTest {
   void leavesErrorsAndUserTextUntranslated() {
     assertThat(Phrases.toText(Phrase.verbatim("No space left on device")))
         .isEqualTo("No space left on device");
-    Phrase read = new ReadAnswer("n1 is not running", 4, null).toPhrase();
+    Phrase read = new ReadAnswer("n1 is not running", 4, null, false).toPhrase();
     assertThat(in(Language.CHINESE, read)).isEqualTo("n1 is not running（索引 4）");
   }
 }

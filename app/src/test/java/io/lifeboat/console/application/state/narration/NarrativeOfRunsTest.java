@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.narration;
 
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -133,13 +134,13 @@ class NarrativeOfRunsTest {
       facts.silent(3, 1, MessageKind.CONFIGURE, 2).pause(200).asks(3, 1, MessageKind.CONFIGURE, 2);
     }
     return facts
-        .fault(
+        .explainedFault(
             "f1",
             FaultKind.KILL,
             1,
             FaultPhase.VERIFIED,
             2_000L,
-            "4 messages refused on n3→n1",
+            Explanation.MESSAGES_REFUSED.of(4, "n3", "n1"),
             "c1")
         .add(new Fact.OperationsNotKnown(3, 1_100_000, 1_500_000))
         .add(new Fact.FirstWriteAcknowledged(N3, 2))
@@ -244,13 +245,14 @@ class NarrativeOfRunsTest {
         .answers(2, 3, MessageKind.POLL, 1, false)
         .answers(2, 4, MessageKind.POLL, 1, false)
         .silent(2, 1, MessageKind.POLL, 1)
-        .fault(
+        .explainedFault(
             "f1",
             FaultKind.LINKS,
             1,
             FaultPhase.VERIFIED,
             4_000L,
-            "12 messages delayed, 3 lost",
+            Explanation.MESSAGES_DISTURBED.of(
+                List.of(Explanation.COUNT_DELAYED.of(12), Explanation.COUNT_LOST.of(3))),
             "c1")
         .pause(4_000)
         .fault("f1", FaultKind.LINKS, 1, FaultPhase.REVERTING, null, null, "c1")
@@ -349,13 +351,13 @@ class NarrativeOfRunsTest {
       heardFromLeader(facts.ready(next, term).pause(400), next, term, 5);
       leader = next;
     }
-    return facts.fault(
+    return facts.explainedFault(
         "f1",
         FaultKind.FLAP_LEADER,
         1,
         FaultPhase.VERIFIED,
         7_000L,
-        "3 leaders stepped down, say the nodes themselves",
+        Explanation.LEADERS_STEPPED_DOWN.of(3),
         "c1");
   }
 

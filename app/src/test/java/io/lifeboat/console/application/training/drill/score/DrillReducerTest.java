@@ -314,7 +314,7 @@ class DrillReducerTest {
   private static void read(DrillRun run, String key, String value) {
     run.done(
         run.give(new OperatorCommand.ClientRead(key, null), Actor.OPERATOR),
-        new Outcome.Ok(new ReadAnswer(value, 5, null).toPhrase()));
+        new Outcome.Ok(new ReadAnswer(value, 5, null, false).toPhrase()));
   }
 
   private static Fact recovered(long lostWrites) {
