@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ReadAnswer(
     @Nullable String value, long index, @Nullable NodeId replica, boolean isWrong) {
-
   /** The explanation for an outcome. */
   public Phrase toPhrase() {
     Phrase held =

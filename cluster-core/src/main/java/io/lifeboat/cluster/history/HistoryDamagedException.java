@@ -25,7 +25,6 @@ public final class HistoryDamagedException extends IOException {
    * @param column counted from 1
    */
   public record Damage(long line, int column, Phrase phrase) {
-
     /** The reason in English. */
     public String message() {
       return phrase.toString();

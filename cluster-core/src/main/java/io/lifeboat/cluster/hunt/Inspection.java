@@ -122,14 +122,19 @@ final class Inspection {
 
   private Answer askAlarms() throws InterruptedException {
     Set<String> left = new TreeSet<>(alarmsWithoutCause());
+    List<Outcome> writes = new ArrayList<>();
     retry(
         () -> {
           // The load has stopped, and a circuit breaker closes only after requests.
-          write();
+          writes.add(write());
           left.retainAll(alarmsWithoutCause());
           return left;
         },
         Set::isEmpty);
+    if (!left.isEmpty() && writes.stream().noneMatch(Inspection::isOk)) {
+      String evidence = "No write was acknowledged for %s ms.".formatted(limitMs);
+      return unlessExcused(Answer.of(Symptom.Kind.SERVICE_LOST, "", evidence));
+    }
     List<Symptom> stale =
         left.stream()
             .map(alarm ->

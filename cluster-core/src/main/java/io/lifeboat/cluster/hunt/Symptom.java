@@ -32,6 +32,7 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
     REFUSAL_HAD_EFFECT,
     SWITCH_CONTRADICTED,
     RECOVERY,
+    SERVICE_LOST,
     BAD_BACKUP,
     FAILURE_NOT_TOLERATED,
     FAILURE_UNANNOUNCED,

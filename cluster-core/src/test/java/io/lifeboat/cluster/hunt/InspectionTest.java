@@ -52,7 +52,8 @@ class InspectionTest {
     BACKUP_UNANSWERED,
     BACKUP_DAMAGED,
     RESTORE_REFUSED,
-    NO_FAILOVER
+    NO_FAILOVER,
+    NO_SERVICE
   }
 
   private final FactLog log = new FactLog();
@@ -108,6 +109,16 @@ class InspectionTest {
     busy = true;
 
     assertUndecided("too busy");
+  }
+
+  @Test
+  void alarmOfClusterThatDoesNotServeIsNotStale() throws Exception {
+    flaw = Flaw.NO_SERVICE;
+    alarms.add("service-unavailable");
+
+    assertThat(ask().symptoms())
+        .extracting(Symptom::kind)
+        .containsExactly(Symptom.Kind.SERVICE_LOST);
   }
 
   @Test
@@ -263,6 +274,7 @@ class InspectionTest {
       return switch (command) {
         case OperatorCommand.ClientWrite _ when flaw == Flaw.NO_FAILOVER && !killed.isEmpty() ->
             REFUSED;
+        case OperatorCommand.ClientWrite _ when flaw == Flaw.NO_SERVICE -> REFUSED;
         case OperatorCommand.BackUp _ when flaw == Flaw.BACKUP_REFUSED -> REFUSED;
         case OperatorCommand.BackUp _ when flaw == Flaw.BACKUP_UNANSWERED ->
             new Outcome.Info(Phrase.verbatim("planted"));

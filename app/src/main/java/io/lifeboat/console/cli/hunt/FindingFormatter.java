@@ -28,6 +28,7 @@ final class FindingFormatter {
       case SWITCH_CONTRADICTED -> Text.of(HuntMsg.SWITCH_CONTRADICTED, evidence);
       case FAILURE_UNANNOUNCED -> Text.of(HuntMsg.FAILURE_UNANNOUNCED, evidence);
       case STALE_ALARM -> Text.of(HuntMsg.STALE_ALARM, evidence);
+      case SERVICE_LOST -> Text.of(HuntMsg.SERVICE_LOST, evidence);
       case BAD_BACKUP -> Text.of(HuntMsg.BAD_BACKUP, evidence);
       case FAILURE_NOT_TOLERATED -> Text.of(HuntMsg.FAILURE_NOT_TOLERATED, evidence);
       case ENDLESS_COMMAND -> Text.of(HuntMsg.ENDLESS_COMMAND, symptom.subject());

@@ -23,7 +23,6 @@ import java.util.Optional;
 
 /** The rules for changes of members: one at a time, and never without a quorum (Raft §6). */
 public record MemberRules(ClusterState state, NodeRules nodes) {
-
   public Optional<Outcome.Fail> add(NodeId node) {
     return requireNoChange()
         .or(() -> refuseIf(node.isClient(), BAD_ARGUMENT, Explanation.CLIENT_IS_NO_MEMBER))

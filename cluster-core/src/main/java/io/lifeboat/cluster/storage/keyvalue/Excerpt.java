@@ -23,7 +23,6 @@ public record Excerpt(
    * @param after only later keys are listed
    */
   public record Query(long index, List<String> keys, List<String> prefixes, String after) {
-
     /** The lowest key that may be listed for this prefix. */
     public String start(String prefix) {
       return after.isEmpty() || after.compareTo(prefix) < 0 ? prefix : after + '\0';
