@@ -229,6 +229,8 @@ class TerminalServiceTest {
     Cluster real = new EmbeddedCluster(CONFIG);
     start(real, new TraineeCluster(real));
     awaitWrite("123");
+    // Otherwise the fault below could hit this write, and the next write would correct the value.
+    await().atMost(LIMIT).until(() -> ask(Kind.STEP, "local-read n3 k").output().equals("123"));
     String drill = BuiltInDrills.load("since-yesterday").text();
     NodeId wrong = NodeId.of(3);
     for (Command command :
