@@ -128,7 +128,7 @@ set /p NAME=< "%STATE%\built"
 if not defined NAME exit /b 1
 set "BUILT=%STATE%\%NAME%"
 if not exist "%BUILT%\lifeboat.args" exit /b 1
-powershell -NoProfile -Command "if ($env:ROOT -ne (Get-Content -Encoding UTF8 -ErrorAction SilentlyContinue -LiteralPath ($env:BUILT + '\root'))) { exit 1 }; $t = (Get-Item -LiteralPath ($env:STATE + '\built')).LastWriteTimeUtc; Set-Location -LiteralPath $env:ROOT; $n = Get-ChildItem -Recurse -ErrorAction SilentlyContinue pom.xml, .mvn, assets\pom.xml, assets\src, cluster-core\pom.xml, cluster-core\src\main, app\pom.xml, app\src\build, app\src\main, docs\teaching\raft-primer*.md, docs\teaching\*.svg, docs\operating\etcd-runbook*.md | Where-Object { $_.LastWriteTimeUtc -gt $t } | Select-Object -First 1; if ($n) { exit 1 } else { exit 0 }"
+powershell -NoProfile -Command "if ($env:ROOT -ne (Get-Content -Encoding UTF8 -ErrorAction SilentlyContinue -LiteralPath ($env:BUILT + '\root'))) { exit 1 }; $t = (Get-Item -LiteralPath ($env:STATE + '\built')).LastWriteTimeUtc; Set-Location -LiteralPath $env:ROOT; $n = Get-ChildItem -Recurse -ErrorAction SilentlyContinue pom.xml, .mvn, assets\pom.xml, assets\src, cluster-core\pom.xml, cluster-core\src\build, cluster-core\src\main, app\pom.xml, app\src\build, app\src\main, docs\teaching\raft-primer*.md, docs\teaching\*.svg, docs\operating\etcd-runbook*.md | Where-Object { $_.LastWriteTimeUtc -gt $t } | Select-Object -First 1; if ($n) { exit 1 } else { exit 0 }"
 exit /b %ERRORLEVEL%
 
 :build

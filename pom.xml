@@ -170,9 +170,13 @@
       -->
       <dependency>
         <groupId>io.atomix</groupId>
-        <artifactId>atomix</artifactId>
+        <artifactId>atomix-primitive</artifactId>
         <version>${atomix.version}</version>
         <exclusions>
+          <exclusion>
+            <groupId>io.atomix</groupId>
+            <artifactId>atomix-storage</artifactId>
+          </exclusion>
           <exclusion>
             <groupId>io.github.classgraph</groupId>
             <artifactId>classgraph</artifactId>
@@ -183,17 +187,27 @@
           </exclusion>
         </exclusions>
       </dependency>
+      <!-- cluster-core contains the classes of these two, with some calls redirected (decision 40). -->
       <dependency>
         <groupId>io.atomix</groupId>
         <artifactId>atomix-raft</artifactId>
         <version>${atomix.version}</version>
+        <scope>provided</scope>
         <exclusions>
           <exclusion>
-            <groupId>io.github.classgraph</groupId>
-            <artifactId>classgraph</artifactId>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
           </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.atomix</groupId>
+        <artifactId>atomix-storage</artifactId>
+        <version>${atomix.version}</version>
+        <scope>provided</scope>
+        <exclusions>
           <exclusion>
-            <groupId>io.netty</groupId>
+            <groupId>*</groupId>
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>

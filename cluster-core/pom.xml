@@ -14,11 +14,15 @@
   <dependencies>
     <dependency>
       <groupId>io.atomix</groupId>
-      <artifactId>atomix</artifactId>
+      <artifactId>atomix-primitive</artifactId>
     </dependency>
     <dependency>
       <groupId>io.atomix</groupId>
       <artifactId>atomix-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.atomix</groupId>
+      <artifactId>atomix-storage</artifactId>
     </dependency>
     <!-- Atomix brings old versions of these. A project that depends on this module gets ours only for direct dependencies. -->
     <dependency>
@@ -141,6 +145,42 @@
       </resource>
     </resources>
     <plugins>
+      <!-- Atomix's Raft and storage become part of this module, on the cluster's clock (decision 40). -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>atomix</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>atomix-raft,atomix-storage</includeArtifactIds>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>redirect-atomix</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+              <!-- Relative, because Java reads its arguments in the code page of Windows. -->
+              <commandlineArgs>-XX:TieredStopAtLevel=1 src/build/java/RedirectAtomix.java ${build.folder}/classes ${build.folder}/atomix-raft.jar ${build.folder}/atomix-storage.jar</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>

@@ -1,6 +1,7 @@
 package io.lifeboat.console;
 
 import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
+import io.lifeboat.cluster.environment.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,10 @@ public final class LateMachineRetry
   public void beforeEach(ExtensionContext context) {
     if (AnnotationSupport.isAnnotated(context.getTestMethod(), NeedsTiming.class)
         || AnnotationSupport.isAnnotated(context.getTestClass(), NeedsTiming.class)) {
-      store(context).put(Watch.class, new Watch(SchedulingDelayMeter.start(), System.nanoTime()));
+      store(context)
+          .put(
+              Watch.class,
+              new Watch(SchedulingDelayMeter.start(Environment.system()), System.nanoTime()));
     }
   }
 

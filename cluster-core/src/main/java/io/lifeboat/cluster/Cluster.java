@@ -3,6 +3,7 @@ package io.lifeboat.cluster;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.model.ClusterReport;
 import java.nio.file.Path;
@@ -17,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 public interface Cluster extends AutoCloseable {
 
   ClusterConfig config();
+
+  /** The cluster's clock and threads. In simulated time, a caller must wait through it. */
+  default Environment environment() {
+    return Environment.system();
+  }
 
   /**
    * Starts every node. The stage completes when all nodes have joined the cluster, and

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
@@ -7,6 +8,7 @@ import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.Strategy;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.nio.file.Path;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param flushOnCommit true when an acknowledged write must be on disk, false when it may be in the
  *     operating system's memory
  * @param segmentKb size of a log segment in KiB, 64 to 65,536; only whole segments can be compacted
- * @param seed for all random choices except the engine's own timers
+ * @param seed for all random choices; in real time, not for the engine's own timers
  * @param tolerance the tolerance level at the start; it does not change the number of nodes
  * @param strategies the strategies that are enabled; those of the tolerance level unless set
  *     differently
@@ -48,7 +50,8 @@ public record ClusterConfig(
     @Nullable PolicySource policy,
     EngineKind engine,
     Hosting hosting,
-    Access access) {
+    Access access,
+    TimeMode time) {
 
   public static final int DEFAULT_SIZE = 5;
   public static final int DEFAULT_ELECTION_TIMEOUT_MS = 500;
@@ -67,7 +70,7 @@ public record ClusterConfig(
   public static final int HEARTBEATS_PER_TIMEOUT = 5;
 
   public ClusterConfig {
-    strategies = Set.copyOf(strategies);
+    strategies = ImmutableSet.copyOf(strategies);
     require(size >= 1 && size <= MAX_SIZE, "nodes must be from 1 to 9, not " + size);
     require(
         electionTimeoutMs >= MIN_ELECTION_TIMEOUT_MS
@@ -102,7 +105,8 @@ public record ClusterConfig(
         null,
         EngineKind.ATOMIX,
         Hosting.THREADS,
-        Access.FULL);
+        Access.FULL,
+        TimeMode.REAL);
   }
 
   public ClusterConfig withSize(int nodes) {
@@ -169,6 +173,10 @@ public record ClusterConfig(
     return with(draft -> draft.access = other);
   }
 
+  public ClusterConfig withTime(TimeMode other) {
+    return with(draft -> draft.time = other);
+  }
+
   private ClusterConfig with(Consumer<Draft> change) {
     Draft draft = new Draft(this);
     change.accept(draft);
@@ -191,6 +199,7 @@ public record ClusterConfig(
     private EngineKind engine;
     private Hosting hosting;
     private Access access;
+    private TimeMode time;
 
     Draft(ClusterConfig of) {
       size = of.size;
@@ -207,6 +216,7 @@ public record ClusterConfig(
       engine = of.engine;
       hosting = of.hosting;
       access = of.access;
+      time = of.time;
     }
 
     ClusterConfig toConfig() {
@@ -224,7 +234,8 @@ public record ClusterConfig(
           policy,
           engine,
           hosting,
-          access);
+          access,
+          time);
     }
   }
 

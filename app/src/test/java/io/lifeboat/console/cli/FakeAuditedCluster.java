@@ -52,7 +52,7 @@ public final class FakeAuditedCluster implements AuditedCluster {
   public CompletionStage<Void> start() {
     tell(
         new Fact.ClusterStarting(
-            config.nodes(), 500, 100, false, config.seed(), EngineKind.ATOMIX));
+            config.nodes(), 500, 100, false, config.seed(), EngineKind.ATOMIX, false));
     if (!starts) {
       return CompletableFuture.failedFuture(new IllegalStateException("no port"));
     }

@@ -112,7 +112,7 @@ public final class ScriptedCluster implements Cluster {
 
   /** The first facts: nodes are starting. */
   private synchronized void begin() {
-    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1, EngineKind.ATOMIX));
+    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1, EngineKind.ATOMIX, false));
     nodes.forEach(node -> tell(new Fact.NodeStarting(node)));
     tell(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT));
   }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.account;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.Latencies;
@@ -38,8 +39,8 @@ public record Requests(Map<RequestPriority, Figures> priorities, Map<ShopRequest
   }
 
   public Requests {
-    priorities = Map.copyOf(priorities);
-    shop = Map.copyOf(shop);
+    priorities = ImmutableMap.copyOf(priorities);
+    shop = ImmutableMap.copyOf(shop);
   }
 
   static Requests of(DueRequests report) {

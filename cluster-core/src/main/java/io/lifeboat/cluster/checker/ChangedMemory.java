@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.checker;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
@@ -64,7 +65,7 @@ record ChangedMemory(
       active.remove(fault.id());
     }
     return new ChangedMemory(
-        Map.copyOf(active),
+        ImmutableMap.copyOf(active),
         fault.phase() == FaultPhase.VERIFIED ? changed.or(targets) : changed,
         unconfirmed.or(targets),
         repairing);

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.command;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import java.util.ServiceLoader;
 final class CommandTypes {
   /** The fault after which a constant is listed, together with the constants that follow it. */
   private static final Map<CommandKind, String> LISTED_AFTER =
-      Map.of(
+      ImmutableMap.of(
           CommandKind.STOP, "kill",
           CommandKind.UNFREEZE, "freeze",
           CommandKind.REJOIN, "isolate",

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.command;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FileDamage;
@@ -167,8 +168,8 @@ public sealed interface NemesisCommand extends Command {
   @JsonTypeName("partition")
   record PartitionNodes(Set<NodeId> groupA, Set<NodeId> groupB, long durationMs) implements Inject {
     public PartitionNodes {
-      groupA = Set.copyOf(groupA);
-      groupB = Set.copyOf(groupB);
+      groupA = ImmutableSet.copyOf(groupA);
+      groupB = ImmutableSet.copyOf(groupB);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.command;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.Optional;
@@ -42,6 +43,21 @@ public final class NotOffered {
         .refusalReason(placement)
         .map(reason -> reason.of())
         .or(CommandSupport.of(engine)::unavailableReason);
+  }
+
+  /** Why such a cluster cannot run in its kind of time; empty when it can. */
+  public static Optional<Phrase> time(
+      TimeMode time, EngineKind engine, Placement placement, boolean isKept) {
+    if (time == TimeMode.REAL) {
+      return Optional.empty();
+    }
+    if (engine.isExternal()) {
+      return Optional.of(Explanation.OWN_CLOCK_OF_ENGINE.of(engine.word()));
+    }
+    if (placement != Placement.THREADS) {
+      return Optional.of(Explanation.OWN_CLOCK_OF_PROCESSES.of());
+    }
+    return isKept ? Optional.of(Explanation.SIMULATED_FILES.of()) : Optional.empty();
   }
 
   /** Whether the engine has this switch. */

@@ -1,8 +1,9 @@
 package io.lifeboat.cluster.concurrent;
 
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Measures the scheduling delay of threads on this machine. A thread asks to be woken at a steady
@@ -19,23 +20,28 @@ public final class SchedulingDelayMeter implements AutoCloseable {
   private static final int OVERLOAD_DIVISOR = 10;
 
   private final AtomicLong lateNanos = new AtomicLong();
-  private volatile boolean closed;
+  private final SerialExecutor thread;
+
+  SchedulingDelayMeter(Environment environment) {
+    this.thread = environment.newExecutor("processor-wait");
+  }
 
   /** Starts measuring. */
-  public static SchedulingDelayMeter start() {
-    SchedulingDelayMeter meter = new SchedulingDelayMeter();
-    Thread.ofPlatform().name("processor-wait").daemon(true).start(meter::measure);
+  public static SchedulingDelayMeter start(Environment environment) {
+    SchedulingDelayMeter meter = new SchedulingDelayMeter(environment);
+    meter.measure();
     return meter;
   }
 
   private void measure() {
-    while (!closed) {
-      long due = System.nanoTime() + PERIOD_NANOS;
-      for (long left = PERIOD_NANOS; left > 0 && !closed; left = due - System.nanoTime()) {
-        LockSupport.parkNanos(this, left);
-      }
-      recordDelay(System.nanoTime() - due);
-    }
+    long due = thread.environment().nanoTime() + PERIOD_NANOS;
+    thread.schedule(
+        () -> {
+          recordDelay(thread.environment().nanoTime() - due);
+          measure();
+        },
+        PERIOD_NANOS,
+        TimeUnit.NANOSECONDS);
   }
 
   /** Adds the delay of a thread. */
@@ -64,6 +70,6 @@ public final class SchedulingDelayMeter implements AutoCloseable {
 
   @Override
   public void close() {
-    closed = true;
+    thread.shutdown();
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.degradation;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.model.DecisionBasis;
@@ -40,8 +41,8 @@ public record DecidingInputs(
   }
 
   public DecidingInputs {
-    bases = Map.copyOf(bases);
-    reasons = Map.copyOf(reasons);
+    bases = ImmutableMap.copyOf(bases);
+    reasons = ImmutableMap.copyOf(reasons);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.degradation;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.model.Health;
@@ -23,8 +24,8 @@ public record GatewayRules(
   public static final int QUEUE_CAPACITY = 256;
 
   public GatewayRules {
-    yielding = Set.copyOf(yielding);
-    forcedStale = Set.copyOf(forcedStale);
+    yielding = ImmutableSet.copyOf(yielding);
+    forcedStale = ImmutableSet.copyOf(forcedStale);
   }
 
   /** Rules that apply to every request, whatever capacity is unused. */

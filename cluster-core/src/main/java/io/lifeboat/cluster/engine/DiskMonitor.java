@@ -1,10 +1,11 @@
 package io.lifeboat.cluster.engine;
 
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Times the writes of one process to its disk, and reports when they are slow. The fault that slows
@@ -26,6 +27,7 @@ public final class DiskMonitor {
   private final FactSink facts;
   private int delayMs;
   private CompletableFuture<Long> firstDelayed = new CompletableFuture<>();
+  private CompletableFuture<Void> delayChanged = new CompletableFuture<>();
   private int inProgress;
 
   /** One bit for each recent write: whether it was slow. */
@@ -52,27 +54,32 @@ public final class DiskMonitor {
     firstDelayed.cancel(false);
     firstDelayed = ms == 0 ? CompletableFuture.completedFuture(0L) : new CompletableFuture<>();
     delayMs = ms;
-    notifyAll();
+    delayChanged.complete(null);
+    delayChanged = new CompletableFuture<>();
     return firstDelayed;
   }
 
   /** Starts a write on the thread that will perform it, and blocks that thread for the delay. */
-  public synchronized Write startWrite() {
+  public Write startWrite() {
     long startMicros = facts.nowMicros();
-    inProgress++;
-    long startNanos = System.nanoTime();
-    try {
-      while (remainingNanos(startNanos) > 0) {
-        TimeUnit.NANOSECONDS.timedWait(this, remainingNanos(startNanos));
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    synchronized (this) {
+      inProgress++;
     }
+    awaitDelay();
     return () -> onWritten((facts.nowMicros() - startMicros) / 1_000);
   }
 
-  private long remainingNanos(long startNanos) {
-    return TimeUnit.MILLISECONDS.toNanos(delayMs) - (System.nanoTime() - startNanos);
+  private void awaitDelay() {
+    Environment environment = Environment.current();
+    long startNanos = environment.nanoTime();
+    CompletableFuture<Void> changed;
+    Duration left;
+    do {
+      synchronized (this) {
+        changed = delayChanged;
+        left = Duration.ofMillis(delayMs).minusNanos(environment.nanoTime() - startNanos);
+      }
+    } while (left.isPositive() && environment.awaitQuietly(changed, left));
   }
 
   private synchronized void onWritten(long ms) {

@@ -1,26 +1,21 @@
 package io.lifeboat.cluster.engine;
 
-import java.util.concurrent.CountDownLatch;
+import io.lifeboat.cluster.environment.Environment;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Freezes a node that runs in this process, by blocking its thread. */
 public final class Freezer {
-  private volatile CountDownLatch released = new CountDownLatch(0);
+  private volatile CompletableFuture<Void> released = new CompletableFuture<>();
 
   /** Blocks the thread after the tasks that it already has. */
   public void freeze(Executor thread) {
-    CountDownLatch latch = new CountDownLatch(1);
-    released = latch;
-    thread.execute(() -> {
-      try {
-        latch.await();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    });
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    released = end;
+    thread.execute(() -> Environment.current().awaitQuietly(end, Environment.FOREVER));
   }
 
   public void unfreeze() {
-    released.countDown();
+    released.complete(null);
   }
 }

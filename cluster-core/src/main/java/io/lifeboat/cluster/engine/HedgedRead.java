@@ -2,7 +2,9 @@ package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +19,7 @@ public final class HedgedRead {
   private static final OperationResult NO_ANSWER =
       new OperationResult.NotKnown(Explanation.NO_ANSWER.of());
 
+  private final Environment environment;
   private final List<NodeId> replicas;
   private final Attempt attempt;
   private final long deadlineNanos;
@@ -30,10 +33,12 @@ public final class HedgedRead {
     CompletableFuture<OperationResult> ask(NodeId node, long timeoutMs);
   }
 
-  private HedgedRead(List<NodeId> replicas, long timeoutMs, Attempt attempt) {
+  private HedgedRead(
+      Environment environment, List<NodeId> replicas, long timeoutMs, Attempt attempt) {
+    this.environment = environment;
     this.replicas = List.copyOf(replicas);
     this.attempt = attempt;
-    this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    this.deadlineNanos = environment.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
   }
 
   /**
@@ -42,13 +47,18 @@ public final class HedgedRead {
    * @param isBarred such a replica is not asked, and its answer is dropped if it was asked before
    */
   public static CompletableFuture<OperationResult> from(
-      List<NodeId> candidates, Predicate<NodeId> isBarred, long timeoutMs, Attempt attempt) {
+      Environment environment,
+      List<NodeId> candidates,
+      Predicate<NodeId> isBarred,
+      long timeoutMs,
+      Attempt attempt) {
     List<NodeId> replicas = candidates.stream().filter(isBarred.negate()).toList();
     if (replicas.isEmpty()) {
       return CompletableFuture.completedFuture(new OperationResult.Fail(Reason.NO_SOUND_REPLICA));
     }
     HedgedRead read =
         new HedgedRead(
+            environment,
             replicas,
             timeoutMs,
             (node, leftMs) ->
@@ -64,18 +74,17 @@ public final class HedgedRead {
     if (place == replicas.size() || result.isDone()) {
       return;
     }
-    long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+    long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - environment.nanoTime());
     if (leftMs <= 0) {
       result.complete(NO_ANSWER);
       return;
     }
     // The timeout is on a copy, because a stage that has timed out skips its action.
+    CompletableFuture<Void> answered =
+        attempt.ask(replicas.get(place), leftMs).thenAccept(this::onAnswer).copy();
     var _ =
-        attempt
-            .ask(replicas.get(place), leftMs)
-            .thenAccept(this::onAnswer)
-            .copy()
-            .orTimeout(NEXT_AFTER_MS, TimeUnit.MILLISECONDS)
+        environment
+            .orTimeout(answered, Duration.ofMillis(NEXT_AFTER_MS))
             .whenComplete((_, _) -> ask(place + 1));
   }
 

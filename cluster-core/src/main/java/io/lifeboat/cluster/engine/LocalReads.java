@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.keyvalue.ChangedInMemoryException;
 import io.lifeboat.cluster.storage.keyvalue.KeyValueCodec;
@@ -33,7 +34,7 @@ public final class LocalReads {
    */
   public static Map<String, Function<byte[], byte[]>> handlers(
       ReplicaProbe probe, BooleanSupplier isLoaded) {
-    return Map.of(
+    return ImmutableMap.of(
         READ,
         key -> handleRead(key, probe::get, isLoaded),
         SCAN,

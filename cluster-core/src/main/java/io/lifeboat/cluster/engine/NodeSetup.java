@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
@@ -27,4 +28,8 @@ public record NodeSetup(
     FactSink facts,
     LeaderListener leaders,
     Predicate<SwitchName> isOn,
-    Consumer<Throwable> onCrash) {}
+    Consumer<Throwable> onCrash) {
+  public Environment environment() {
+    return network.environment();
+  }
+}

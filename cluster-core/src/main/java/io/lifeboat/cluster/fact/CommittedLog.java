@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.fact;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TermRun;
 import java.util.HashMap;
@@ -31,7 +32,7 @@ public record CommittedLog(
   public CommittedLog {
     runs = List.copyOf(runs);
     restores = List.copyOf(restores);
-    reported = Map.copyOf(reported);
+    reported = ImmutableMap.copyOf(reported);
   }
 
   /** Returns this object if the fact adds nothing. */

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.fact;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
@@ -99,7 +100,8 @@ public sealed interface Fact {
       int heartbeatMs,
       boolean flushOnCommit,
       long seed,
-      EngineKind engine)
+      EngineKind engine,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean simulated)
       implements Fact {
     public ClusterStarting {
       nodes = List.copyOf(nodes);
@@ -181,7 +183,7 @@ public sealed interface Fact {
   @JsonTypeName("nodes-hosted")
   record NodesHosted(Map<NodeId, String> hosts) implements Level {
     public NodesHosted {
-      hosts = Map.copyOf(hosts);
+      hosts = ImmutableMap.copyOf(hosts);
     }
   }
 
@@ -231,7 +233,7 @@ public sealed interface Fact {
     public Certificates {
       all = List.copyOf(all);
       refused = List.copyOf(refused);
-      clocksAhead = Map.copyOf(clocksAhead);
+      clocksAhead = ImmutableMap.copyOf(clocksAhead);
     }
   }
 
@@ -437,7 +439,7 @@ public sealed interface Fact {
     public static final int MAX_KEYS = 32;
 
     public KeysObserved {
-      values = Map.copyOf(values);
+      values = ImmutableMap.copyOf(values);
     }
   }
 
@@ -493,7 +495,7 @@ public sealed interface Fact {
   @JsonTypeName("metrics-scraped")
   record MetricsScraped(Map<NodeId, Map<MemberMetric, Double>> members) implements Level {
     public MetricsScraped {
-      members = Map.copyOf(members);
+      members = ImmutableMap.copyOf(members);
     }
   }
 
@@ -890,7 +892,7 @@ public sealed interface Fact {
     public BackupsListed {
       backups = List.copyOf(backups);
       beforeRestore = List.copyOf(beforeRestore);
-      sharedIndices = Map.copyOf(sharedIndices);
+      sharedIndices = ImmutableMap.copyOf(sharedIndices);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.fact;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.Link;
@@ -176,6 +177,6 @@ record LeaderLossContext(
     } else {
       next.computeIfPresent(link, (key, until) -> until == NOT_ENDED ? Long.valueOf(at) : until);
     }
-    return new LeaderLossContext(cluster, timeoutMicros, Map.copyOf(next), asking, fault);
+    return new LeaderLossContext(cluster, timeoutMicros, ImmutableMap.copyOf(next), asking, fault);
   }
 }

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.model.ClusterReport;
 import java.util.concurrent.CompletionStage;
@@ -24,6 +25,11 @@ public abstract class ForwardingCluster implements Cluster {
   @Override
   public ClusterConfig config() {
     return delegate.config();
+  }
+
+  @Override
+  public Environment environment() {
+    return delegate.environment();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.history;
 
 import io.lifeboat.cluster.concurrent.Threads;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.text.Gzip;
@@ -51,6 +52,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   /** How long levels wait if no event follows. They arrive a hundred times a second. */
   private static final long LEVELS_NANOS = 1_000_000_000L;
 
+  private static final long ROOM_POLL_NANOS = 1_000_000L;
   private static final long CLOSE_LIMIT_MS = 10_000;
 
   private static final byte[] NOTHING = {};
@@ -63,6 +65,7 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
   private final UnaryOperator<String> cleaned;
   private final Thread thread;
   private volatile long lastOffered;
+  private volatile boolean isSimulated;
   private volatile boolean urgent;
   private volatile boolean closing;
   private volatile @Nullable IOException failure;
@@ -132,8 +135,15 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
       return;
     }
     lastOffered = record.sequence();
+    if (record.fact() instanceof Fact.ClusterStarting starting) {
+      isSimulated = starting.simulated();
+    }
+    // Simulated time stands still meanwhile, so the cluster can wait for the disk.
+    while (isSimulated && !hasRoomForLevels() && thread.isAlive()) {
+      LockSupport.parkNanos(ROOM_POLL_NANOS);
+    }
     boolean isEvent = !HistorySpaceBudget.isOptional(record.fact());
-    boolean hasRoom = isEvent || queue.size() < queueCapacity / 4 * 3;
+    boolean hasRoom = isEvent || hasRoomForLevels();
     if (!hasRoom || !queue.offer(record)) {
       dropped.incrementAndGet();
     }
@@ -141,6 +151,10 @@ public final class HistoryWriter implements FactListener, AutoCloseable {
       urgent = true;
       LockSupport.unpark(thread);
     }
+  }
+
+  private boolean hasRoomForLevels() {
+    return queue.size() < queueCapacity / 4 * 3;
   }
 
   private boolean isBatchReady() {

@@ -3,14 +3,14 @@ package io.lifeboat.cluster.hunt;
 import io.lifeboat.cluster.client.ClientAnswer;
 import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.client.ClientRequest;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.RequestPriority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,23 +26,24 @@ final class AnswerProbe implements FactListener, AutoCloseable {
   private final ClientPort port;
   private final AnswerOracle verdicts = new AnswerOracle();
   private final List<AnswerOracle.Answer> answers = new ArrayList<>();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("hunt-probe").daemon(true).factory());
+  private final Environment environment;
+  private final SerialExecutor thread;
 
   /** Turns this process's time into that of the facts. The quickest delivery comes closest. */
   private long offsetMicros = Long.MIN_VALUE;
 
   private CompletableFuture<?> reading = CompletableFuture.completedFuture(null);
 
-  AnswerProbe(ClientPort port) {
+  AnswerProbe(Environment environment, ClientPort port) {
+    this.environment = environment;
+    this.thread = environment.newExecutor("hunt-probe");
     this.port = port;
     var _ = thread.scheduleWithFixedDelay(this::read, PAUSE_MS, PAUSE_MS, TimeUnit.MILLISECONDS);
   }
 
   @Override
   public synchronized void onFact(FactRecord record) {
-    offsetMicros = Math.max(offsetMicros, record.atMicros() - System.nanoTime() / 1_000);
+    offsetMicros = Math.max(offsetMicros, record.atMicros() - environment.nanoTime() / 1_000);
     verdicts.accept(record);
   }
 
@@ -61,7 +62,7 @@ final class AnswerProbe implements FactListener, AutoCloseable {
   }
 
   private long nowMicros() {
-    return System.nanoTime() / 1_000 + offsetMicros;
+    return environment.nanoTime() / 1_000 + offsetMicros;
   }
 
   synchronized List<AnswerOracle.Answer> answers() {

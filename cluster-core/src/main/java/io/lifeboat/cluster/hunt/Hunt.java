@@ -2,6 +2,7 @@ package io.lifeboat.cluster.hunt;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.AuditedCluster;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.cluster.scenario.RunLimits;
 import java.io.IOException;
@@ -94,7 +95,7 @@ public final class Hunt {
   }
 
   /**
-   * A hunt on real clusters. Its time starts now.
+   * A hunt on this machine. Its time starts now.
    *
    * @param traces receives the stack traces of this process while the hunt runs
    * @param alarms creates a watch for each run
@@ -111,13 +112,15 @@ public final class Hunt {
       HuntListener listener) {
     RunLimits patient = limits.withOutcomeMs(OUTCOME_FACTOR * limits.outcomeMs());
     int cores = Runtime.getRuntime().availableProcessors();
-    int most = Math.clamp(settings.processes() ? cores / 2 : cores * RUNS_PER_CORE, 1, MAX_AT_ONCE);
+    boolean isSimulated = settings.timeMode() == TimeMode.SIMULATED;
+    // A simulated run never waits, so it keeps one processor busy.
+    int most = isSimulated ? cores : settings.processes() ? cores / 2 : cores * RUNS_PER_CORE;
     return new Hunt(
         settings,
         listener,
-        new TrialRunner(clusters, patient, traces, preview, alarms, folder),
-        most,
-        CpuHeadroom.ofThisMachine(),
+        new TrialRunner(clusters, patient, traces, preview, alarms, folder, settings.timeMode()),
+        Math.clamp(most, 1, MAX_AT_ONCE),
+        isSimulated ? () -> true : CpuHeadroom.ofThisMachine(),
         System::nanoTime);
   }
 
@@ -159,6 +162,11 @@ public final class Hunt {
     return trial.symptoms().isEmpty()
         ? Integer.MAX_VALUE
         : trial.symptoms().getFirst().kind().ordinal();
+  }
+
+  /** Whether a plan gives the same run every time, however long the machine takes for it. */
+  private boolean isExact() {
+    return settings.timeMode() == TimeMode.SIMULATED;
   }
 
   private boolean canGeneratePlan() {
@@ -329,7 +337,8 @@ public final class Hunt {
     private List<Trial> findReproducingTrials(List<Plan> plans, boolean whole)
         throws IOException, InterruptedException {
       List<Trial> ended =
-          runBatch(pool, plans, whole, alone, whole ? UNLIMITED_MS : provenInMs + GRACE_MS);
+          runBatch(
+              pool, plans, whole, alone, whole || isExact() ? UNLIMITED_MS : provenInMs + GRACE_MS);
       trials.addAll(ended);
       return ended.stream().filter(trial -> trial.findMatchingSymptom(sought).isPresent()).toList();
     }
@@ -341,7 +350,9 @@ public final class Hunt {
       }
       // A batch takes as long as its slowest run, so free places repeat its candidates.
       int spare =
-          alone || candidates.isEmpty() ? 1 : Math.min(3, mostAtOnce / 2 / candidates.size());
+          alone || isExact() || candidates.isEmpty()
+              ? 1
+              : Math.min(3, mostAtOnce / 2 / candidates.size());
       List<Plan> plans = new ArrayList<>();
       Collections.nCopies(Math.max(tries, spare), candidates).forEach(plans::addAll);
       Set<Plan> failing = new HashSet<>();

@@ -1,7 +1,9 @@
 package io.lifeboat.cluster.hunt;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.TimeMode;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +24,9 @@ public record HuntSettings(
     EngineKind engine,
     @Nullable Integer nodes,
     boolean processes,
-    Set<SwitchName> off) {
+    Set<SwitchName> off,
+    TimeMode timeMode) {
   public HuntSettings {
-    off = Set.copyOf(off);
+    off = ImmutableSet.copyOf(off);
   }
 }

@@ -287,11 +287,11 @@ final class Inspection {
 
   /** The first result that is final, or the last one within the limit. */
   private <T> T retry(Attempt<T> attempt, Predicate<T> isFinal) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
+    long deadline = log.environment.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
     long lateBeforeMs = lateMs.getAsLong();
     while (true) {
       // An attempt that begins after the limit lets a pause of the machine be measured first.
-      boolean isLast = System.nanoTime() - deadline >= 0;
+      boolean isLast = log.environment.nanoTime() - deadline >= 0;
       readFacts();
       T result = attempt.run();
       if (isFinal.test(result) || isLast) {

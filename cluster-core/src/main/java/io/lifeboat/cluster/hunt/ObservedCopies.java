@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.hunt;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -128,7 +129,7 @@ final class ObservedCopies {
 
   /** The nodes that were started and not removed, whether they vote or not. */
   Set<NodeId> members() {
-    return Set.copyOf(members);
+    return ImmutableSet.copyOf(members);
   }
 
   /** The members that have caught up and are not certainly damaged. */

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.hunt;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.CertificateInfo;
@@ -29,7 +30,7 @@ public final class ObservedHealth {
 
   /** These must end once the cluster serves and no fault is in force. */
   private static final Set<String> PASSING_ALARMS =
-      Set.of(
+      ImmutableSet.of(
           "quorum-lost",
           "no-leader",
           "service-unavailable",

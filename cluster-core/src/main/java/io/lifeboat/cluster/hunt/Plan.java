@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.hunt;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
@@ -34,7 +35,7 @@ public record Plan(
     cluster = Collections.unmodifiableMap(new LinkedHashMap<>(cluster));
     steps = List.copyOf(steps);
     checks = List.copyOf(checks);
-    off = Set.copyOf(off);
+    off = ImmutableSet.copyOf(off);
   }
 
   Plan withSteps(List<DrawnStep> others) {

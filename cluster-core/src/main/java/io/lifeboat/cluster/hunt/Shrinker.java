@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.hunt;
 
+import com.google.common.collect.ImmutableSet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,7 +96,7 @@ final class Shrinker {
           .skip(i + 1L)
           .filter(later -> isEndOfFault(later, fault))
           .findFirst()
-          .ifPresent(end -> pairs.add(Set.of(fault.id(), end.id())));
+          .ifPresent(end -> pairs.add(ImmutableSet.of(fault.id(), end.id())));
     }
     return pairs;
   }

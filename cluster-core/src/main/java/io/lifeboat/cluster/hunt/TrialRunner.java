@@ -11,6 +11,7 @@ import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryWriter;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.cluster.scenario.Check;
 import io.lifeboat.cluster.scenario.RunLimits;
@@ -33,7 +34,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs plans on real clusters, and records them. Several threads may use it at once.
+ * Runs plans on clusters, and records them. Several threads may use it at once.
  *
  * @param folder for the recordings
  */
@@ -43,7 +44,8 @@ record TrialRunner(
     StackTraceCollector traces,
     LossPreview preview,
     Supplier<AlarmWatch> alarms,
-    Path folder)
+    Path folder,
+    TimeMode time)
     implements TrialPool.Runner {
   /** Longer than a recovery may take, and than any alarm's window and off-delay. */
   private static final long INSPECTION_WAIT_MS = 20_000;
@@ -56,18 +58,19 @@ record TrialRunner(
     RunResult result;
     Inspection.Answer answer;
     List<AnswerOracle.Answer> probed;
-    FactLog heard = new FactLog();
+    FactLog heard;
     StackTraceCollector.Capture watch = traces.startCapture();
     try (watch;
         HistoryWriter history =
             HistoryWriter.open(
                 recording, HistoryWriter.DEFAULT_MAX_BYTES, Redaction.of((Path) null))) {
-      ClusterConfig config = scenario.config(plan.seed());
+      ClusterConfig config = scenario.config(plan.seed()).withTime(time);
       AuditedCluster cluster = clusters.apply(config);
+      heard = new FactLog(cluster.environment());
       try {
         ClientPort port =
             cluster instanceof ClientPort own ? own : ClientPort.unavailable(Phrase.EMPTY);
-        try (AnswerProbe probe = new AnswerProbe(port)) {
+        try (AnswerProbe probe = new AnswerProbe(cluster.environment(), port)) {
           FactListener all =
               record -> {
                 heard.onFact(record);
@@ -120,7 +123,7 @@ record TrialRunner(
     if (!result.unanswered().isEmpty()) {
       return Inspection.Answer.undecided("A command has not ended.");
     }
-    try (SchedulingDelayMeter delays = SchedulingDelayMeter.start()) {
+    try (SchedulingDelayMeter delays = SchedulingDelayMeter.start(cluster.environment())) {
       return new Inspection(
               cluster.config().engine(),
               command -> cluster.submit(command).id(),

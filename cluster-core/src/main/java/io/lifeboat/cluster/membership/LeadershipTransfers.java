@@ -13,6 +13,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.text.Phrase;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -29,11 +30,13 @@ public record LeadershipTransfers(ClusterContext context) {
       // from.
       return Outcomes.fail(FailReason.WRONG_STATE, Explanation.DOES_NOT_HEAR_LEADER, handle.node());
     }
-    return takeOver(
-            process::acquireLeadership,
-            process::hasKnownLeader,
-            System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS / 2))
-        .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+    long askUntilNanos =
+        context.environment.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS / 2);
+    BooleanSupplier mayAskAgain =
+        () -> context.environment.nanoTime() - askUntilNanos < 0 && process.hasKnownLeader();
+    return context
+        .environment
+        .orTimeout(takeOver(process::acquireLeadership, mayAskAgain), Duration.ofMillis(TIMEOUT_MS))
         .handle((_, error) -> error == null ? Outcome.Ok.PLAIN : toOutcome(error, handle.node()));
   }
 
@@ -56,14 +59,12 @@ public record LeadershipTransfers(ClusterContext context) {
    * lost its leader meanwhile: it would then start an election and depose the leader.
    */
   static CompletableFuture<Void> takeOver(
-      Supplier<CompletableFuture<?>> ask, BooleanSupplier knowsLeader, long askUntilNanos) {
+      Supplier<CompletableFuture<?>> ask, BooleanSupplier mayAskAgain) {
     return ask.get()
         .thenRun(() -> {})
         .exceptionallyCompose(error ->
-            Futures.unwrap(error) instanceof BehindLeaderException
-                    && System.nanoTime() - askUntilNanos < 0
-                    && knowsLeader.getAsBoolean()
-                ? takeOver(ask, knowsLeader, askUntilNanos)
+            Futures.unwrap(error) instanceof BehindLeaderException && mayAskAgain.getAsBoolean()
+                ? takeOver(ask, mayAskAgain)
                 : CompletableFuture.failedFuture(error));
   }
 }

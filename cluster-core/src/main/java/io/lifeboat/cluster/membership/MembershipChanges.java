@@ -21,13 +21,13 @@ import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.SupersededException;
 import io.lifeboat.cluster.quorum.Membership;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -264,7 +264,8 @@ public final class MembershipChanges {
         handedOver, (over, error) -> removeWhenLeaderKnown(id, handle, LEADER_LIMIT_MS, result));
     Outcome notKnown = new Outcome.Info(Explanation.REMOVAL_NOT_SETTLED.of(handle.node()));
     CompletableFuture<Outcome> inTime =
-        result.copy().completeOnTimeout(notKnown, REMOVE_LIMIT_MS, TimeUnit.MILLISECONDS);
+        context.environment.completeOnTimeout(
+            result.copy(), notKnown, Duration.ofMillis(REMOVE_LIMIT_MS));
     var _ =
         result.thenAcceptBoth(
             inTime,

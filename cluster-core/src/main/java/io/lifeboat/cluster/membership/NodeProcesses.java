@@ -27,6 +27,7 @@ import io.lifeboat.cluster.storage.datadir.ReplacedFiles;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +35,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -175,10 +175,7 @@ public final class NodeProcesses implements ProcessControl {
     // The next start waits until this one has opened the files, or has failed.
     handle.holdFilesUntil(opening);
     before.whenComplete((free, closeError) ->
-        Thread.ofPlatform()
-            .name("start-" + handle.node())
-            .daemon(true)
-            .start(() -> openAndJoin(attempt)));
+        context.environment.slowWork("start-" + handle.node()).execute(() -> openAndJoin(attempt)));
     return result;
   }
 
@@ -374,9 +371,11 @@ public final class NodeProcesses implements ProcessControl {
       return CompletableFuture.completedFuture(null);
     }
     NodeId asked = heir.get().lastReport().node();
-    return heir.get()
-        .acquireLeadership()
-        .orTimeout(context.config.electionTimeoutMs() * 2L, TimeUnit.MILLISECONDS)
+    return context
+        .environment
+        .orTimeout(
+            heir.get().acquireLeadership(),
+            Duration.ofMillis(context.config.electionTimeoutMs() * 2L))
         .whenComplete((over, error) -> {
           if (error == null || !Outcomes.isRefused(error)) {
             context.effects.recordChange(cause, Explanation.DID_HAND_OVER, asked);

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.model;
 
+import com.google.common.collect.ImmutableSet;
 import java.util.List;
 import java.util.Set;
 
@@ -12,7 +13,7 @@ public record ClusterReport(
     WorkloadSettings workload) {
   public ClusterReport {
     nodes = List.copyOf(nodes);
-    cutLinks = Set.copyOf(cutLinks);
-    switchesOn = Set.copyOf(switchesOn);
+    cutLinks = ImmutableSet.copyOf(cutLinks);
+    switchesOn = ImmutableSet.copyOf(switchesOn);
   }
 }

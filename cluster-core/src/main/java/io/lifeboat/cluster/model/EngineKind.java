@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.model;
 
+import com.google.common.collect.ImmutableSet;
 import java.util.Locale;
 import java.util.Set;
 
@@ -35,7 +36,7 @@ public enum EngineKind {
 
   EngineKind(Algorithm algorithm, Trait... traits) {
     this.algorithm = algorithm;
-    this.traits = Set.of(traits);
+    this.traits = ImmutableSet.copyOf(traits);
   }
 
   /** The engine that runs an algorithm unless another one is named. */

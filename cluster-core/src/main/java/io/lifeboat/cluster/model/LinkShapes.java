@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.model;
 
+import com.google.common.collect.ImmutableSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -26,14 +27,14 @@ public final class LinkShapes {
         }
       }
     }
-    return Set.copyOf(links);
+    return ImmutableSet.copyOf(links);
   }
 
   /** All links between the two groups, in both directions. */
   public static Set<Link> between(Collection<NodeId> groupA, Collection<NodeId> groupB) {
     Set<Link> links = new HashSet<>(oneWay(groupA, groupB));
     links.addAll(oneWay(groupB, groupA));
-    return Set.copyOf(links);
+    return ImmutableSet.copyOf(links);
   }
 
   /**
@@ -80,7 +81,7 @@ public final class LinkShapes {
         }
       }
     }
-    return Set.copyOf(links);
+    return ImmutableSet.copyOf(links);
   }
 
   /**

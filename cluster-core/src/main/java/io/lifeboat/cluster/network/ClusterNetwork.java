@@ -1,7 +1,10 @@
 package io.lifeboat.cluster.network;
 
+import com.google.common.collect.ImmutableSet;
 import io.atomix.cluster.MemberId;
 import io.atomix.utils.net.Address;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
@@ -16,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,7 +49,7 @@ public final class ClusterNetwork {
   private final List<MessageInterceptor> traps = new CopyOnWriteArrayList<>();
   private final AtomicLong messageNumber = new AtomicLong();
   private final MessageCounters counters = new MessageCounters();
-  private final ScheduledExecutorService timer;
+  private final SerialExecutor timer;
   private final MessageClassifier classifier;
   private final LongSupplier clockMicros;
   private final long requestTimeoutMs;
@@ -67,7 +69,7 @@ public final class ClusterNetwork {
    */
   public ClusterNetwork(
       Map<NodeId, Address> addresses,
-      ScheduledExecutorService timer,
+      SerialExecutor timer,
       MessageClassifier classifier,
       LongSupplier clockMicros,
       long requestTimeoutMs,
@@ -118,7 +120,7 @@ public final class ClusterNetwork {
   }
 
   public Set<NodeId> endpoints() {
-    return Set.copyOf(addresses.keySet());
+    return ImmutableSet.copyOf(addresses.keySet());
   }
 
   /** The node or client at an address. Each has a separate port, even on another host. */
@@ -189,7 +191,7 @@ public final class ClusterNetwork {
             link -> new LinkQueue(seed * 1_000_003 + from.number() * 31L + to.number(), timer));
     long id = messageNumber.incrementAndGet();
     DelayedMessage delayed =
-        new DelayedMessage(id, message, System.nanoTime(), clockMicros.getAsLong(), deliver);
+        new DelayedMessage(id, message, environment().nanoTime(), clockMicros.getAsLong(), deliver);
     return lane.send(delayed, () -> rules(from, to), this::interceptorFor);
   }
 
@@ -306,6 +308,11 @@ public final class ClusterNetwork {
     return Optional.empty();
   }
 
+  /** The environment of this process's part of the cluster. */
+  public Environment environment() {
+    return timer.environment();
+  }
+
   MessageClassifier classifier() {
     return classifier;
   }
@@ -372,7 +379,7 @@ public final class ClusterNetwork {
 
   /** Refuses connections on exactly these links, although both ends may run. */
   public void setRefusedLinks(Set<Link> links) {
-    refusedLinks = Set.copyOf(links);
+    refusedLinks = ImmutableSet.copyOf(links);
     onChange.run();
   }
 

@@ -23,7 +23,7 @@ public record EndpointServices(
     StaticMembership membership = new StaticMembership(self, network);
     DefaultClusterCommunicationService communication =
         new DefaultClusterCommunicationService(membership, messaging, new NoUnicast());
-    communication.start().join();
+    var _ = communication.start(); // completes at once
     return new EndpointServices(messaging, membership, communication);
   }
 

@@ -137,7 +137,7 @@ public final class FaultyMessaging implements MessagingService {
             to,
             type,
             () -> network.classifier().classify(type, payload),
-            System.nanoTime(),
+            network.environment().nanoTime(),
             timeoutMs,
             executor);
     CompletableFuture<byte[]> exchange;
@@ -187,7 +187,7 @@ public final class FaultyMessaging implements MessagingService {
           error == null ? new IllegalStateException("an answer without a body") : error);
     }
     if (isCut(to, self)) {
-      return network.timeoutFuture(call.remainingMs());
+      return network.timeoutFuture(remainingMs(call));
     }
     if (network.isFaultFree(to, self)) {
       recordRoundTrip(call);
@@ -200,9 +200,9 @@ public final class FaultyMessaging implements MessagingService {
         deliver,
         FaultyMessaging::countAtTimeout)) {
       network.counters().countCut(to, self);
-      return network.timeoutFuture(call.remainingMs());
+      return network.timeoutFuture(remainingMs(call));
     }
-    network.scheduleTimeout(result, call.remainingMs());
+    network.scheduleTimeout(result, remainingMs(call));
     return result.whenComplete((late, tooLate) -> {
       if (tooLate == null) {
         recordRoundTrip(call);
@@ -226,7 +226,7 @@ public final class FaultyMessaging implements MessagingService {
 
   private void recordRoundTrip(Call call) {
     if (network.classifier().isRaft(call.type())) {
-      long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - call.sinceNanos());
+      long micros = TimeUnit.NANOSECONDS.toMicros(elapsedNanos(call));
       network.counters().recordRoundTrip(self, call.to(), micros);
     }
   }
@@ -238,12 +238,14 @@ public final class FaultyMessaging implements MessagingService {
       Supplier<MessageClassifier.Classification> what,
       long sinceNanos,
       long timeoutMs,
-      Executor executor) {
+      Executor executor) {}
 
-    long remainingMs() {
-      long gone = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
-      return Math.max(1, timeoutMs - gone);
-    }
+  private long elapsedNanos(Call call) {
+    return network.environment().nanoTime() - call.sinceNanos();
+  }
+
+  private long remainingMs(Call call) {
+    return Math.max(1, call.timeoutMs() - TimeUnit.NANOSECONDS.toMillis(elapsedNanos(call)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.network;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
@@ -27,7 +28,7 @@ public final class LinkFaultRule {
   public LinkFaultRule(
       String fault, Set<Link> links, Set<MessageKind> kinds, LinkEffect effect, boolean hold) {
     this(
-        Set.copyOf(links),
+        ImmutableSet.copyOf(links),
         new LinkDisturbance(fault, kinds, effect, hold),
         new Counts(
             new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder()));
@@ -43,7 +44,7 @@ public final class LinkFaultRule {
   public LinkFaultRule withAdditionalLinks(Set<Link> more) {
     Set<Link> all = new HashSet<>(links);
     all.addAll(more);
-    return new LinkFaultRule(Set.copyOf(all), disturbance, counts);
+    return new LinkFaultRule(ImmutableSet.copyOf(all), disturbance, counts);
   }
 
   /** Drops every message on these links. */

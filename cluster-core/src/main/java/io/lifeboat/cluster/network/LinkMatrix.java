@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.network;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.NodeId;
@@ -39,7 +40,7 @@ public final class LinkMatrix {
         wholeCuts.add(link);
       }
     });
-    this.cut = Set.copyOf(wholeCuts);
+    this.cut = ImmutableSet.copyOf(wholeCuts);
   }
 
   /** The faults on one direction of a link. */

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.network;
 
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.LinkEffect;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,7 +30,7 @@ final class LinkQueue {
   static final long BYTES = 32L << 20;
 
   private final Random random;
-  private final ScheduledExecutorService timer;
+  private final SerialExecutor timer;
   private final List<DelayedMessage> waiting = new ArrayList<>();
   private final Map<String, Long> busyUntilNanos = new HashMap<>();
   private long bytesWaiting;
@@ -39,7 +39,7 @@ final class LinkQueue {
   private boolean delivering;
   private volatile boolean idle = true;
 
-  LinkQueue(long seed, ScheduledExecutorService timer) {
+  LinkQueue(long seed, SerialExecutor timer) {
     this.random = new Random(seed);
     this.timer = timer;
   }
@@ -252,7 +252,7 @@ final class LinkQueue {
 
   private List<DelayedMessage> takeDue() {
     List<DelayedMessage> due = new ArrayList<>();
-    long now = System.nanoTime();
+    long now = timer.environment().nanoTime();
     boolean blocked = false;
     for (Iterator<DelayedMessage> each = waiting.iterator(); each.hasNext(); ) {
       DelayedMessage delayed = each.next();
@@ -296,7 +296,7 @@ final class LinkQueue {
     }
     if (any) {
       alarmNanos = next;
-      long in = Math.max(0, next - System.nanoTime());
+      long in = Math.max(0, next - timer.environment().nanoTime());
       alarm = timer.schedule(this::onTimer, in, TimeUnit.NANOSECONDS);
     }
   }

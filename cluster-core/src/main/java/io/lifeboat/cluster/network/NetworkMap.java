@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.network;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.Set;
@@ -15,10 +16,10 @@ import java.util.stream.Collectors;
 public record NetworkMap(
     Set<Entry> endpoints, Set<Link> cut, Set<Link> disturbed, Set<Link> refused) {
   public NetworkMap {
-    endpoints = Set.copyOf(endpoints);
-    cut = Set.copyOf(cut);
-    disturbed = Set.copyOf(disturbed);
-    refused = Set.copyOf(refused);
+    endpoints = ImmutableSet.copyOf(endpoints);
+    cut = ImmutableSet.copyOf(cut);
+    disturbed = ImmutableSet.copyOf(disturbed);
+    refused = ImmutableSet.copyOf(refused);
   }
 
   /** The address of a node or the client. */

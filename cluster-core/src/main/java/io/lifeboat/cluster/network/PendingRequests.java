@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.network;
 
+import io.lifeboat.cluster.environment.Environment;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.Map;
@@ -22,7 +23,8 @@ final class PendingRequests {
   /** The longest pause between two checks. */
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  private final long originNanos = System.nanoTime();
+  private final Environment environment;
+  private final long originNanos;
   private final Map<Long, Call> calls = new ConcurrentHashMap<>();
   private final AtomicLong nextLook = new AtomicLong(LOOK_NANOS);
 
@@ -49,8 +51,13 @@ final class PendingRequests {
     }
   }
 
+  PendingRequests(Environment environment) {
+    this.environment = environment;
+    this.originNanos = environment.nanoTime();
+  }
+
   private long elapsedNanos() {
-    return System.nanoTime() - originNanos;
+    return environment.nanoTime() - originNanos;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.network;
 
+import com.google.common.collect.ImmutableSet;
 import io.atomix.cluster.ClusterMembershipEventListener;
 import io.atomix.cluster.ClusterMembershipService;
 import io.atomix.cluster.Member;
@@ -9,7 +10,6 @@ import io.lifeboat.cluster.model.NodeId;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +37,7 @@ final class StaticMembership implements ClusterMembershipService {
 
   @Override
   public Set<Member> getMembers() {
-    return network.endpoints().stream().map(this::member).collect(Collectors.toUnmodifiableSet());
+    return network.endpoints().stream().map(this::member).collect(ImmutableSet.toImmutableSet());
   }
 
   @Override

@@ -1,18 +1,14 @@
 package io.lifeboat.cluster.network;
 
 import io.atomix.utils.net.Address;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.Socket;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.security.TlsEngines;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -52,16 +48,19 @@ final class TcpConnection {
   /** What may pile up for a peer that does not read, such as a frozen process. */
   private static final long MAX_WAITING_BYTES = 32 << 20;
 
-  private final SocketChannel channel;
+  /** Rises with each connection of an endpoint. */
+  final long number;
+
+  private final Socket channel;
+  private final Environment environment;
   private final Deque<ByteBuffer> waiting = new ArrayDeque<>();
   private long waitingBytes;
   private ByteBuffer arrived = ByteBuffer.allocate(USUAL_BYTES);
   private volatile Address peer;
   private final long secret;
-  private final long openedNanos = System.nanoTime();
+  private final long openedNanos;
   private @Nullable TlsChannel tls;
   private @Nullable TlsAdmission admission;
-  private boolean remote;
 
   /** Whether frames may be sent. Until then they are queued and have certainly not been sent. */
   private volatile boolean established;
@@ -72,32 +71,20 @@ final class TcpConnection {
   /** When the first request was sent after data last arrived; 0 if there is no such request. */
   private volatile long askedNanos;
 
-  private TcpConnection(SocketChannel channel, Address peer, long secret) throws IOException {
+  /**
+   * Call {@link #enableTls} or, on a connection that this end has opened, {@link #sendGreeting}
+   * next.
+   *
+   * @param peer null for an accepted connection, whose first bytes will say who opened it
+   */
+  TcpConnection(
+      long number, Socket channel, @Nullable Address peer, long secret, Environment environment) {
+    this.number = number;
     this.channel = channel;
-    this.peer = peer;
+    this.peer = peer == null ? UNKNOWN : peer;
     this.secret = secret;
-    channel.configureBlocking(false);
-    channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-  }
-
-  /** Starts to connect, without waiting. Call {@link #enableTls} or {@link #sendGreeting} next. */
-  static TcpConnection connect(Address peer, long secret) throws IOException {
-    SocketChannel channel = SocketChannel.open();
-    try {
-      TcpConnection connection = new TcpConnection(channel, peer, secret);
-      InetAddress host = InetAddress.getByName(peer.host());
-      connection.remote = !host.isLoopbackAddress();
-      channel.connect(new InetSocketAddress(host, peer.port()));
-      return connection;
-    } catch (IOException e) {
-      channel.close();
-      throw e;
-    }
-  }
-
-  /** Accepts a connection. Its first bytes will say which endpoint opened it. */
-  static TcpConnection accept(SocketChannel channel, long secret) throws IOException {
-    return new TcpConnection(channel, UNKNOWN, secret);
+    this.environment = environment;
+    this.openedNanos = environment.nanoTime();
   }
 
   void sendGreeting(int ownPort) throws IOException {
@@ -111,25 +98,21 @@ final class TcpConnection {
   }
 
   /**
-   * Advances the connect, the handshake and pending writes as far as possible, and tells the
-   * selector what to wait for.
+   * Advances the connect, the handshake and pending writes as far as possible, and tells the port
+   * what to wait for.
    */
-  void advance(Selector selector) throws IOException {
+  void advance(Socket.Handler handler) throws IOException {
     if (!established && !channel.finishConnect()) {
-      channel.register(selector, SelectionKey.OP_CONNECT, this);
+      channel.watch(Socket.Interest.CONNECT, handler);
       return;
     }
     if (!established) {
       establish();
     }
-    channel.register(selector, SelectionKey.OP_READ | (flush() ? 0 : SelectionKey.OP_WRITE), this);
+    channel.watch(flush() ? Socket.Interest.READ : Socket.Interest.READ_OR_WRITE, handler);
   }
 
   private void establish() throws IOException {
-    if (channel.getLocalAddress().equals(channel.getRemoteAddress())) {
-      // The socket connected to itself: the system may assign a dead node's port as the local port.
-      throw new RefusedException();
-    }
     if (admission == null) {
       established = true;
     } else if (admission.advance()) {
@@ -146,18 +129,18 @@ final class TcpConnection {
 
   /** Whether it leads to another machine and is old enough to have lost packets. */
   boolean mayBeBackingOff() {
-    return remote && System.nanoTime() - openedNanos > SILENT_NANOS;
+    return channel.isRemote() && environment.nanoTime() - openedNanos > SILENT_NANOS;
   }
 
   void onRequestSent() {
-    if (remote && askedNanos == 0) {
-      askedNanos = System.nanoTime();
+    if (channel.isRemote() && askedNanos == 0) {
+      askedNanos = environment.nanoTime();
     }
   }
 
   /** Whether it should be closed, because it is silent or its certificate is no longer valid. */
   boolean isStale(@Nullable TlsProtection protection) {
-    long now = System.nanoTime();
+    long now = environment.nanoTime();
     if (!established || peer.port() == 0) {
       return now - openedNanos > (channel.isConnected() ? ADMISSION_NANOS : SILENT_NANOS);
     }

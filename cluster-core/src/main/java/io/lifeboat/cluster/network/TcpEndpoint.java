@@ -2,27 +2,24 @@ package io.lifeboat.cluster.network;
 
 import io.atomix.cluster.messaging.MessagingException;
 import io.atomix.utils.net.Address;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.Port;
+import io.lifeboat.cluster.environment.Socket;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.security.TlsEngines;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.CancelledKeyException;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -49,57 +46,50 @@ public final class TcpEndpoint {
    */
   private static final long REFUSED_NANOS = 1_000_000_000L;
 
-  private static final int BACKLOG = 128;
-  private static final long RETRY_NANOS = 20_000_000L;
-
-  private final ServerSocketChannel server;
-  private final Selector selector;
+  private final Environment environment;
+  private final Port port;
   private final Address address;
   private final Map<String, BiConsumer<Frame, TcpConnection>> handlers = new ConcurrentHashMap<>();
   private final Map<Integer, TcpConnection> peers = new ConcurrentHashMap<>();
-  private final PendingRequests pending = new PendingRequests();
+  private final PendingRequests pending;
   private final AtomicLong ids = new AtomicLong();
-  private final Set<TcpConnection> scheduled = ConcurrentHashMap.newKeySet();
+  private final Set<TcpConnection> scheduled = newConnectionSet();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private final Set<TcpConnection> connections = ConcurrentHashMap.newKeySet();
+  private final Set<TcpConnection> connections = newConnectionSet();
   private final Map<Integer, TcpConnection> callers = new HashMap<>();
   private final Map<Integer, Refusal> refusals = new ConcurrentHashMap<>();
   private final long secret;
   private volatile boolean closed;
   private volatile @Nullable Guard guard;
-  private long sweptNanos = System.nanoTime();
+  private long sweptNanos;
 
   private record Guard(TlsProtection protection, TlsEngines engines) {}
 
   private record Refusal(@Nullable RefusalReason reason, long atNanos) {}
 
-  private TcpEndpoint(ServerSocketChannel server, Selector selector, Binding binding, int port) {
-    this.server = server;
-    this.selector = selector;
+  private TcpEndpoint(Environment environment, Port port, Binding binding) {
+    this.environment = environment;
+    this.port = port;
     this.secret = binding.secret();
-    this.address = Address.from(binding.host(), port);
+    this.address = Address.from(binding.host(), port.number());
+    this.pending = new PendingRequests(environment);
+    this.sweptNanos = environment.nanoTime();
+  }
+
+  private static Set<TcpConnection> newConnectionSet() {
+    return new ConcurrentSkipListSet<>(Comparator.comparingLong(each -> each.number));
   }
 
   /** Opens a free port of the loopback interface. */
-  static TcpEndpoint open() throws IOException {
-    return open(Binding.LOOPBACK);
+  static TcpEndpoint open(Environment environment) throws IOException {
+    return open(environment, Binding.LOOPBACK);
   }
 
-  static TcpEndpoint open(Binding binding) throws IOException {
-    ServerSocketChannel server = ServerSocketChannel.open();
-    try {
-      server.bind(
-          new InetSocketAddress(InetAddress.getByName(binding.host()), binding.port()), BACKLOG);
-      server.configureBlocking(false);
-      int port = ((InetSocketAddress) server.getLocalAddress()).getPort();
-      TcpEndpoint endpoint = new TcpEndpoint(server, Selector.open(), binding, port);
-      server.register(endpoint.selector, SelectionKey.OP_ACCEPT);
-      Thread.ofPlatform().daemon().name("cluster-network-" + port).start(endpoint::run);
-      return endpoint;
-    } catch (IOException e) {
-      server.close();
-      throw e;
-    }
+  static TcpEndpoint open(Environment environment, Binding binding) throws IOException {
+    Port port = environment.listen(binding.host(), binding.port());
+    TcpEndpoint endpoint = new TcpEndpoint(environment, port, binding);
+    port.start(endpoint.new PortListener());
+    return endpoint;
   }
 
   Address address() {
@@ -109,7 +99,7 @@ public final class TcpEndpoint {
   /** Closes the port and all connections. */
   CompletableFuture<Void> close() {
     closed = true;
-    selector.wakeup();
+    port.close();
     return ended;
   }
 
@@ -164,7 +154,7 @@ public final class TcpEndpoint {
     try {
       TcpConnection peer = connectionTo(to);
       if (pending.add(id, new PendingRequests.Call(answer, executor, peer), timeoutMs)) {
-        selector.wakeup();
+        port.wake();
       }
       peer.onRequestSent();
       send(peer, new Frame(Frame.Kind.REQUEST, id, type, payload));
@@ -193,10 +183,10 @@ public final class TcpEndpoint {
         throw new ConnectException("this endpoint does not keep up");
       }
       Refusal last = refusals.get(to.port());
-      if (last != null && System.nanoTime() - last.atNanos() < REFUSED_NANOS) {
+      if (last != null && environment.nanoTime() - last.atNanos() < REFUSED_NANOS) {
         throw new RefusedException(last.reason());
       }
-      TcpConnection opened = TcpConnection.connect(to, secret);
+      TcpConnection opened = newConnection(port.connect(to.host(), to.port()), to);
       if (!registerConnection(opened)) {
         opened.sendGreeting(address.port());
       }
@@ -204,6 +194,10 @@ public final class TcpEndpoint {
       schedule(opened);
       return opened;
     }
+  }
+
+  private TcpConnection newConnection(Socket socket, @Nullable Address peer) {
+    return new TcpConnection(ids.incrementAndGet(), socket, peer, secret, environment);
   }
 
   /** Registers a new connection, and returns whether it is protected. */
@@ -236,7 +230,7 @@ public final class TcpEndpoint {
   /** Asks the node's thread to handle a connection: it is new, broken, or has more to write. */
   private void schedule(TcpConnection connection) {
     scheduled.add(connection);
-    selector.wakeup();
+    port.wake();
   }
 
   // Receiving
@@ -274,55 +268,37 @@ public final class TcpEndpoint {
     }
   }
 
-  private void run() {
-    try {
-      while (!closed) {
-        selector.select(this::onKeyReady, pending.waitMs());
-        for (TcpConnection next : List.copyOf(scheduled)) {
-          scheduled.remove(next);
-          serve(next, true);
-        }
-        pending.expire();
-        closeStaleConnections();
+  private final class PortListener implements Port.Listener {
+    @Override
+    public void onAccepted(Socket socket) throws IOException {
+      if (connections.size() >= MAX_CONNECTIONS) {
+        socket.close();
+        return;
       }
-    } catch (IOException e) {
-      log.warn("The endpoint at port {} cannot go on", address.port(), e);
-    } finally {
-      shutDown();
+      TcpConnection accepted = newConnection(socket, null);
+      registerConnection(accepted);
+      scheduled.add(accepted);
     }
-  }
 
-  private void onKeyReady(SelectionKey key) {
-    if (key.attachment() instanceof TcpConnection connection) {
-      serve(connection, isWritableOrClosed(key));
-    } else {
-      accept();
-    }
-  }
-
-  /** A sending thread may close the connection at any moment. */
-  private static boolean isWritableOrClosed(SelectionKey key) {
-    try {
-      return key.isWritable();
-    } catch (CancelledKeyException e) {
-      return true;
-    }
-  }
-
-  private void accept() {
-    try {
-      SocketChannel channel = server.accept();
-      if (channel != null && connections.size() >= MAX_CONNECTIONS) {
-        channel.close();
-      } else if (channel != null) {
-        TcpConnection accepted = TcpConnection.accept(channel, secret);
-        registerConnection(accepted);
-        scheduled.add(accepted);
+    @Override
+    public long afterEvents() {
+      for (TcpConnection next : List.copyOf(scheduled)) {
+        scheduled.remove(next);
+        serve(next, true);
       }
-    } catch (IOException e) {
-      log.warn("The endpoint at port {} could not take a connection", address.port(), e);
-      // Waits a moment, because the selector would report the connection again at once.
-      LockSupport.parkNanos(RETRY_NANOS);
+      pending.expire();
+      closeStaleConnections();
+      return pending.waitMs();
+    }
+
+    @Override
+    public void onClosed() {
+      closed = true;
+      synchronized (peers) {
+        connections.forEach(TcpConnection::close);
+      }
+      pending.onAllConnectionsLost();
+      ended.complete(null);
     }
   }
 
@@ -330,7 +306,7 @@ public final class TcpEndpoint {
     try {
       boolean wasNameless = connection.peer().port() == 0;
       if (hasMoreToWrite || !connection.isEstablished()) {
-        connection.advance(selector);
+        connection.advance(isWritableOrClosed -> serve(connection, isWritableOrClosed));
       }
       connection.read(frame -> handle(frame, connection));
       if (wasNameless && connection.peer().port() != 0) {
@@ -338,11 +314,11 @@ public final class TcpEndpoint {
       }
     } catch (RefusedException e) {
       if (connection.peer().port() != 0) {
-        refusals.put(connection.peer().port(), new Refusal(e.reason(), System.nanoTime()));
+        refusals.put(connection.peer().port(), new Refusal(e.reason(), environment.nanoTime()));
       }
       connection.onRefused(e);
       dropConnection(connection);
-    } catch (IOException | CancelledKeyException e) {
+    } catch (IOException e) {
       log.debug("A connection of the endpoint at port {} ended: {}", address.port(), e.toString());
       dropConnection(connection);
     }
@@ -362,8 +338,8 @@ public final class TcpEndpoint {
   }
 
   private void closeStaleConnections() {
-    if (System.nanoTime() - sweptNanos >= SWEEP_NANOS) {
-      sweptNanos = System.nanoTime();
+    if (environment.nanoTime() - sweptNanos >= SWEEP_NANOS) {
+      sweptNanos = environment.nanoTime();
       Guard now = guard;
       for (TcpConnection each : connections) {
         if (each.isStale(now == null ? null : now.protection())) {
@@ -405,20 +381,5 @@ public final class TcpEndpoint {
     callers.remove(connection.peer().port(), connection);
     peers.remove(connection.peer().port(), connection);
     pending.onConnectionLost(connection, connection.failure());
-  }
-
-  private void shutDown() {
-    closed = true;
-    synchronized (peers) {
-      connections.forEach(TcpConnection::close);
-    }
-    try {
-      server.close();
-      selector.close();
-    } catch (IOException e) {
-      log.debug("The port {} did not close", address.port(), e);
-    }
-    pending.onAllConnectionsLost();
-    ended.complete(null);
   }
 }

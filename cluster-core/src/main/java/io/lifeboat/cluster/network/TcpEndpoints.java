@@ -3,6 +3,7 @@ package io.lifeboat.cluster.network;
 import io.atomix.cluster.messaging.MessagingException;
 import io.atomix.utils.net.Address;
 import io.lifeboat.cluster.concurrent.Futures;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.security.Credentials;
 import java.io.IOException;
@@ -22,29 +23,33 @@ import org.jspecify.annotations.Nullable;
 public final class TcpEndpoints {
   private static final long PROBE_TIMEOUT_MS = 5_000;
 
+  private final Environment environment;
   private final Map<NodeId, TcpEndpoint> tcp;
 
-  private TcpEndpoints(Map<NodeId, TcpEndpoint> tcp) {
+  private TcpEndpoints(Environment environment, Map<NodeId, TcpEndpoint> tcp) {
+    this.environment = environment;
     this.tcp = tcp;
   }
 
   /** Opens a port for each node and the client. If one fails, all are closed. */
-  public static TcpEndpoints open(Collection<NodeId> endpoints) throws IOException {
+  public static TcpEndpoints open(Environment environment, Collection<NodeId> endpoints)
+      throws IOException {
     Map<NodeId, TcpEndpoint> tcp = new ConcurrentHashMap<>();
     for (NodeId endpoint : endpoints) {
       try {
-        tcp.put(endpoint, TcpEndpoint.open());
+        tcp.put(endpoint, TcpEndpoint.open(environment));
       } catch (IOException e) {
-        new TcpEndpoints(tcp).close();
+        new TcpEndpoints(environment, tcp).close();
         throw e;
       }
     }
-    return new TcpEndpoints(tcp);
+    return new TcpEndpoints(environment, tcp);
   }
 
   /** Opens the port of one endpoint. */
-  public static TcpEndpoints open(NodeId endpoint, Binding binding) throws IOException {
-    return new TcpEndpoints(Map.of(endpoint, TcpEndpoint.open(binding)));
+  public static TcpEndpoints open(Environment environment, NodeId endpoint, Binding binding)
+      throws IOException {
+    return new TcpEndpoints(environment, Map.of(endpoint, TcpEndpoint.open(environment, binding)));
   }
 
   public boolean has(NodeId endpoint) {
@@ -82,7 +87,7 @@ public final class TcpEndpoints {
    */
   public static CompletableFuture<Boolean> probeAsStranger(
       ClusterNetwork network, NodeId node, @Nullable Credentials credentials) throws IOException {
-    TcpEndpoint stranger = TcpEndpoint.open();
+    TcpEndpoint stranger = TcpEndpoint.open(network.environment());
     stranger.setProtection(
         credentials == null
             ? null
@@ -101,7 +106,7 @@ public final class TcpEndpoints {
 
   /** Opens another port. */
   public Address add(NodeId endpoint) throws IOException {
-    TcpEndpoint wire = TcpEndpoint.open();
+    TcpEndpoint wire = TcpEndpoint.open(environment);
     tcp.put(endpoint, wire);
     return wire.address();
   }

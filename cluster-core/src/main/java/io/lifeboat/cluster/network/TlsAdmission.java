@@ -1,10 +1,10 @@
 package io.lifeboat.cluster.network;
 
+import io.lifeboat.cluster.environment.Socket;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.security.Credentials;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ final class TlsAdmission {
   private static final int DISCARDED_BYTES = 16 * 1024;
   private static final byte ACCEPTED = -1;
 
-  private final SocketChannel channel;
+  private final Socket channel;
   private final TlsChannel tls;
   private final TlsProtection protection;
   private final int ownPort;
@@ -38,7 +38,7 @@ final class TlsAdmission {
 
   /** Starts an admission. The peer's port is 0 at the accepting end. */
   TlsAdmission(
-      SocketChannel channel, TlsChannel tls, TlsProtection protection, int ownPort, int peerPort) {
+      Socket channel, TlsChannel tls, TlsProtection protection, int ownPort, int peerPort) {
     this.channel = channel;
     this.tls = tls;
     this.protection = protection;

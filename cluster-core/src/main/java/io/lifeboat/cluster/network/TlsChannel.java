@@ -4,7 +4,7 @@ import io.lifeboat.cluster.security.Credentials;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
+import java.nio.channels.ByteChannel;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -15,7 +15,7 @@ final class TlsChannel {
   /** The first byte of every TLS connection. */
   private static final byte HANDSHAKE_RECORD = 0x16;
 
-  private final SocketChannel channel;
+  private final ByteChannel channel;
   private final SSLEngine engine;
   private final ByteBuffer received;
   private final ByteBuffer decrypted;
@@ -27,7 +27,7 @@ final class TlsChannel {
     private static final long serialVersionUID = 1L;
   }
 
-  TlsChannel(SocketChannel channel, SSLEngine engine) throws SSLException {
+  TlsChannel(ByteChannel channel, SSLEngine engine) throws SSLException {
     this.channel = channel;
     this.engine = engine;
     int packet = engine.getSession().getPacketBufferSize();

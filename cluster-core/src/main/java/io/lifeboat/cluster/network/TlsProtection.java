@@ -1,10 +1,10 @@
 package io.lifeboat.cluster.network;
 
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.security.Credentials;
-import java.time.Instant;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,8 @@ public record TlsProtection(
     IntFunction<@Nullable NodeId> ownerOfPort,
     Consumer<Fact.ConnectionRefused> refusals) {
   @Nullable RefusalReason verifyPeer(int port, Credentials.PeerCertificate shown) {
-    return credentials.refusalReason(ownerOfPort.apply(port), shown, Instant.now());
+    return credentials.refusalReason(
+        ownerOfPort.apply(port), shown, Environment.current().instant());
   }
 
   RefusedException reportRefusalOfPeer(int port, RefusalReason reason) {

@@ -11,6 +11,8 @@ import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.NodeSetup;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.fact.CommittedLog;
 import io.lifeboat.cluster.fact.Fact;
@@ -42,7 +44,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -64,6 +65,7 @@ public final class ClusterContext {
   private static final long POLL_MS = 10;
 
   public final ClusterConfig config;
+  public final Environment environment;
   public final Engine engine;
   public final ObservedFactSink facts;
   public final DataDirectory data;
@@ -74,7 +76,7 @@ public final class ClusterContext {
   public final StoreQuota quota;
 
   public final CommandEffects effects = new CommandEffects();
-  private final ScheduledThreadPoolExecutor thread;
+  private final SerialExecutor thread;
   private volatile @Nullable CurrentLeader leading;
   private final ClusterStateMonitor monitor;
   private Membership.@Nullable Change memberChange;
@@ -91,10 +93,11 @@ public final class ClusterContext {
       DataDirectory data,
       TcpEndpoints tcp,
       ClusterNetwork network,
-      ScheduledThreadPoolExecutor thread) {
+      SerialExecutor thread) {
     this.config = config;
+    this.environment = thread.environment();
     this.engine = Engine.of(config.engine());
-    this.quota = StoreQuota.of(Runtime.getRuntime().maxMemory(), config.size());
+    this.quota = StoreQuota.of(environment.resources().heapBytes(), config.size());
     this.facts = new ObservedFactSink(facts);
     this.monitor = new ClusterStateMonitor(config.algorithm());
     this.facts.observe(fact -> monitor.onFact(fact, facts.nowMicros()));

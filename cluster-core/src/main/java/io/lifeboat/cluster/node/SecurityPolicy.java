@@ -9,7 +9,6 @@ import io.lifeboat.cluster.security.AddressBook;
 import io.lifeboat.cluster.security.Credentials;
 import io.lifeboat.cluster.security.IdentityFiles;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,10 @@ public final class SecurityPolicy {
 
   public SecurityPolicy(ClusterContext context) {
     this.context = context;
-    this.book = new AddressBook(IdentityFiles.in(context.data.root()), InstantSource.system());
+    this.book =
+        new AddressBook(
+            IdentityFiles.in(context.data.root()).withKeysFrom(context.environment.newKeySource()),
+            context.environment);
   }
 
   public boolean isEnabled() {

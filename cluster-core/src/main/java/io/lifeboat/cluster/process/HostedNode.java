@@ -12,6 +12,8 @@ import io.lifeboat.cluster.engine.LocalNodeProcess;
 import io.lifeboat.cluster.engine.NodeEffect;
 import io.lifeboat.cluster.engine.ReconfigurableNodeProcess;
 import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -36,7 +38,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +48,7 @@ final class HostedNode implements LeaderListener {
   private static final long FIGURES_MS = 1_000;
   private final NodeId self;
   private final ConsoleChannel console;
-  private final ScheduledThreadPoolExecutor thread =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name("node").daemon(true).factory());
+  private final SerialExecutor thread = Environment.system().newExecutor("node");
   private final TcpEndpoints tcp;
   private final ClusterNetwork network;
   private final RemoteFaults faults;
@@ -66,9 +66,9 @@ final class HostedNode implements LeaderListener {
   HostedNode(ToNode.Open open, ConsoleChannel console) throws IOException {
     this.self = open.node();
     this.console = console;
-    thread.setRemoveOnCancelPolicy(true);
+
     ClusterConfig config = open.settings().config();
-    tcp = TcpEndpoints.open(self, open.binding().reachableAt(open.seenAs()));
+    tcp = TcpEndpoints.open(Environment.system(), self, open.binding().reachableAt(open.seenAs()));
     network = LocalNodeFactory.createNetwork(config, tcp, thread, console);
     faults =
         new RemoteFaults((number, passage) -> console.send(new FromNode.MayPass(number, passage)));

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.engine.EmbeddedEngine;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
@@ -19,7 +20,6 @@ import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ public record LocalNodeFactory(
 
   /** Creates this process's view of the network. */
   public static ClusterNetwork createNetwork(
-      ClusterConfig config, TcpEndpoints tcp, ScheduledExecutorService timer, FactSink facts) {
+      ClusterConfig config, TcpEndpoints tcp, SerialExecutor timer, FactSink facts) {
     return new ClusterNetwork(
         tcp.addresses(),
         timer,

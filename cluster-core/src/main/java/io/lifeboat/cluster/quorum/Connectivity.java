@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.quorum;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
@@ -28,10 +30,10 @@ public record Connectivity(
       new Connectivity(Set.of(), Set.of(), NodeSet.NONE, Map.of(), Set.of(), NodeSet.NONE);
 
   public Connectivity {
-    cut = Set.copyOf(cut);
-    refused = Set.copyOf(refused);
-    hosts = Map.copyOf(hosts);
-    lostHosts = Set.copyOf(lostHosts);
+    cut = ImmutableSet.copyOf(cut);
+    refused = ImmutableSet.copyOf(refused);
+    hosts = ImmutableMap.copyOf(hosts);
+    lostHosts = ImmutableSet.copyOf(lostHosts);
   }
 
   public Set<Link> unusableLinks() {
@@ -57,7 +59,7 @@ public record Connectivity(
   }
 
   public Connectivity withRefused(Collection<Link> links) {
-    return new Connectivity(cut, Set.copyOf(links), silent, hosts, lostHosts, unreachable);
+    return new Connectivity(cut, ImmutableSet.copyOf(links), silent, hosts, lostHosts, unreachable);
   }
 
   public Connectivity withSilent(NodeId node, boolean isSilent) {

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.quorum;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
@@ -40,7 +41,7 @@ public record KnownDamage(
 
   public KnownDamage {
     injected = List.copyOf(injected);
-    faults = Map.copyOf(faults);
+    faults = ImmutableMap.copyOf(faults);
   }
 
   public FileVerdict filesOf(NodeId node) {

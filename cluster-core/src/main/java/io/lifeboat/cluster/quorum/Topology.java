@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.quorum;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
@@ -38,7 +39,7 @@ public record Topology(
     voters = NodeSet.copyOf(voters);
     learners = NodeSet.copyOf(learners);
     running = NodeSet.copyOf(running).and(NodeSet.copyOf(voters)).minusAll(learners);
-    cut = Set.copyOf(cut);
+    cut = ImmutableSet.copyOf(cut);
     suspects = NodeSet.copyOf(suspects);
   }
 

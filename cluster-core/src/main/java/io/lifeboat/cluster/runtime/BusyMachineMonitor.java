@@ -2,6 +2,7 @@ package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -13,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 final class BusyMachineMonitor implements FactListener, AutoCloseable {
   private static final long PERIOD_MS = 1_000;
 
+  private final Environment environment;
   private final FactSink facts;
   private @Nullable SchedulingDelayMeter meter;
   private long periodStartMicros;
   private long earlierLateMs;
 
-  BusyMachineMonitor(FactSink facts) {
+  BusyMachineMonitor(Environment environment, FactSink facts) {
+    this.environment = environment;
     this.facts = facts;
   }
 
@@ -29,7 +32,7 @@ final class BusyMachineMonitor implements FactListener, AutoCloseable {
       if (request.command() instanceof LogbookCommand.EndDrill) {
         close();
       } else if (request.command() instanceof LogbookCommand.BeginDrill && meter == null) {
-        meter = SchedulingDelayMeter.start();
+        meter = SchedulingDelayMeter.start(environment);
         periodStartMicros = facts.nowMicros();
         earlierLateMs = 0;
       }

@@ -26,6 +26,7 @@ import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.ExternalCluster;
 import io.lifeboat.cluster.engine.ExternalEngine;
 import io.lifeboat.cluster.engine.ExternalSetup;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.membership.ExternalMembers;
@@ -64,7 +65,6 @@ import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +127,8 @@ final class ClusterComponents {
     boolean inThisProcess = ClusterContext.runsNodesAsThreads(config);
     List<NodeId> endpoints = new ArrayList<>(inThisProcess ? members : List.of());
     endpoints.add(NodeId.CLIENT);
-    this.tcp = TcpEndpoints.open(endpoints);
+    Environment environment = threads.environment;
+    this.tcp = TcpEndpoints.open(environment, endpoints);
     this.network = LocalNodeFactory.createNetwork(config, tcp, threads.network, facts);
     members.stream().filter(node -> !tcp.has(node)).forEach(network::reserve);
     this.context = new ClusterContext(config, facts, data, tcp, network, threads.conductor);
@@ -147,6 +148,7 @@ final class ClusterComponents {
             client::localRead,
             node -> wrong.contains(node) || isKnownDamaged(node),
             network::isLinkedToClient,
+            environment,
             facts::nowMicros);
     QuotaLimit quota =
         program == null
@@ -161,12 +163,12 @@ final class ClusterComponents {
             threads.workload,
             ClusterNetwork.CLIENT_TIMEOUT_MS,
             UNAVAILABLE_AFTER_MS);
-    String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
+    String run = Long.toString(environment.millis(), Character.MAX_RADIX);
     String loadPrefix = Fact.KeysDeleted.LOAD_PREFIX + run + "/";
     String ownKeys = loadPrefix + "k";
     OperationRecorder operations =
         new OperationRecorder(facts::nowMicros, ownKeys, config.dataDirectory() == null);
-    this.judge = new OperationChecker(facts, operations);
+    this.judge = new OperationChecker(environment, facts, operations);
     this.values = new ValueSampler(context, loadPrefix);
     context.facts.observe(values::onFact);
     this.scripted =
@@ -272,10 +274,10 @@ final class ClusterComponents {
                         || isKnownDamaged(node)
                         || arbiter.isInDoubt(node)
                         || context.hasDifferentHash(node)),
-            new PolicyHost(ScriptEngines::new, () -> facts.nowMicros() / 1_000),
+            new PolicyHost(environment, ScriptEngines::new, () -> facts.nowMicros() / 1_000),
             settings,
             replicas,
-            InstantSource.system());
+            environment);
     idleMode.onChange(() -> workload.setBatched(idleMode.isIdle()));
     this.sampler = new ClusterSampler(context, gateway, faults, digests, writes, quota);
     if (program == null) {

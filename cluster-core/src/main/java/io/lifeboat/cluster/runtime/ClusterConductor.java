@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.runtime;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.ClientSummary;
 import io.lifeboat.cluster.checker.WriteAudit;
@@ -11,6 +12,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.degradation.control.DegradationController;
 import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.membership.NodeProcesses;
@@ -23,13 +25,10 @@ import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,12 +59,15 @@ final class ClusterConductor implements AutoCloseable {
   private static final long CLOSE_TIMEOUT_MS = 15_000;
 
   private final ClusterConfig config;
-  private final ClusterThreads threads = new ClusterThreads();
+  private final ClusterThreads threads;
   private final ClusterComponents components;
   private final CommandInbox inbox;
 
-  ClusterConductor(ClusterConfig config, FactSink facts, DataDirectory data) throws IOException {
+  ClusterConductor(
+      ClusterConfig config, Environment environment, FactSink facts, DataDirectory data)
+      throws IOException {
     this.config = config;
+    threads = new ClusterThreads(environment);
     components = new ClusterComponents(config, facts, data, threads);
     inbox =
         new CommandInbox(
@@ -196,7 +198,7 @@ final class ClusterConductor implements AutoCloseable {
     return new ClusterReport(
         nodes,
         components.network.matrix().cutLinks(),
-        Set.copyOf(components.switchesOn),
+        ImmutableSet.copyOf(components.switchesOn),
         components.faults.isLocked(),
         components.workload.settings());
   }
@@ -248,13 +250,9 @@ final class ClusterConductor implements AutoCloseable {
     threads.stopAndJoin(CLOSE_TIMEOUT_MS);
   }
 
-  private static void await(CompletableFuture<?> future, String what) {
-    try {
-      future.get(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      LOG.warn("Closing {} did not end in time", what, e);
+  private void await(CompletableFuture<?> future, String what) {
+    if (!threads.environment.awaitQuietly(future, Duration.ofMillis(CLOSE_TIMEOUT_MS))) {
+      LOG.warn("Closing {} did not end in time", what);
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,34 +12,30 @@ import org.slf4j.LoggerFactory;
 final class ClusterThreads {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterThreads.class);
 
-  private final List<Thread> started = new CopyOnWriteArrayList<>();
+  final Environment environment;
 
   /** Carries out commands, faults and repairs. */
-  final ScheduledThreadPoolExecutor conductor = createExecutor("cluster-conductor");
+  final SerialExecutor conductor;
 
-  final ScheduledThreadPoolExecutor workload = createExecutor("workload");
+  final SerialExecutor workload;
 
   /** Delivers delayed messages. */
-  final ScheduledThreadPoolExecutor network = createExecutor("network-timer");
+  final SerialExecutor network;
 
   /** Compares copies of the replicas' states. */
-  final ScheduledThreadPoolExecutor copies = createExecutor("cluster-copies");
+  final SerialExecutor copies;
 
-  final ScheduledThreadPoolExecutor backups = createExecutor("cluster-backups");
+  final SerialExecutor backups;
+  private final long originNanos;
 
-  private final long originNanos = System.nanoTime();
-
-  private ScheduledThreadPoolExecutor createExecutor(String name) {
-    ThreadFactory factory =
-        task -> {
-          Thread thread = Thread.ofPlatform().name(name).daemon(true).unstarted(task);
-          started.add(thread);
-          return thread;
-        };
-    ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, factory);
-    executor.setRemoveOnCancelPolicy(true);
-    executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    return executor;
+  ClusterThreads(Environment environment) {
+    this.environment = environment;
+    this.conductor = environment.newExecutor("cluster-conductor");
+    this.workload = environment.newExecutor("workload");
+    this.network = environment.newExecutor("network-timer");
+    this.copies = environment.newExecutor("cluster-copies");
+    this.backups = environment.newExecutor("cluster-backups");
+    this.originNanos = environment.nanoTime();
   }
 
   /**
@@ -55,25 +51,17 @@ final class ClusterThreads {
    */
   void scheduleEvery(long periodMs, long earlyMs, Runnable task) {
     long period = TimeUnit.MILLISECONDS.toNanos(periodMs);
-    long elapsed = System.nanoTime() - originNanos + TimeUnit.MILLISECONDS.toNanos(earlyMs);
-    repeat(System.nanoTime() + period - elapsed % period, period, task);
-  }
-
-  /** Runs that were missed, as while the machine slept, are left out. */
-  private void repeat(long dueNanos, long periodNanos, Runnable task) {
-    conductor.schedule(
+    long elapsed = environment.nanoTime() - originNanos + TimeUnit.MILLISECONDS.toNanos(earlyMs);
+    conductor.scheduleAtFixedRate(
         () -> {
           try {
             task.run();
           } catch (RuntimeException e) {
             LOG.error("A periodic task failed and is tried again", e);
           }
-          if (!conductor.isShutdown()) {
-            long missed = (System.nanoTime() - dueNanos) / periodNanos;
-            repeat(dueNanos + (missed + 1) * periodNanos, periodNanos, task);
-          }
         },
-        dueNanos - System.nanoTime(),
+        period - elapsed % period,
+        period,
         TimeUnit.NANOSECONDS);
   }
 
@@ -82,24 +70,13 @@ final class ClusterThreads {
    * that is being written has no name yet, so it does not count.
    */
   void stopAndJoin(long limitMs) {
-    List.of(conductor, workload, network, copies, backups)
-        .forEach(ScheduledThreadPoolExecutor::shutdownNow);
-    // A caller that is one of these threads has just interrupted itself.
-    boolean interrupted = started.remove(Thread.currentThread()) && Thread.interrupted();
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
-    try {
-      // An executor counts as terminated before its thread has ended.
-      for (Thread thread : started) {
-        TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
-        if (thread.isAlive()) {
-          LOG.warn("The thread {} did not end in time", thread.getName());
-        }
+    List<SerialExecutor> all = List.of(conductor, workload, network, copies, backups);
+    all.forEach(SerialExecutor::shutdownNow);
+    long deadline = environment.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
+    for (SerialExecutor each : all) {
+      if (!each.awaitEnd(Duration.ofNanos(deadline - environment.nanoTime()))) {
+        LOG.warn("The thread {} did not end in time", each);
       }
-    } catch (InterruptedException e) {
-      interrupted = true;
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.runtime;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.Actor;
@@ -10,6 +11,8 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
@@ -20,6 +23,7 @@ import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,8 +31,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -46,15 +48,16 @@ final class CommandAudit {
   private static final Logger LOG = LoggerFactory.getLogger(CommandAudit.class);
   private static final int MAX_WAITING = 4_096;
   private static final long CLOSE_SECONDS = 10;
+  private static final Duration ROOM_POLL = Duration.ofMillis(1);
   private final Access access;
   private final Supplier<Optional<Path>> dataRoot;
   private final Semaphore room = new Semaphore(MAX_WAITING);
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(Thread.ofPlatform().name("audit").daemon(true).factory());
+  private final SerialExecutor thread;
   private volatile boolean enabled;
   private @Nullable AuditFile file;
 
-  CommandAudit(ClusterConfig config, Supplier<Optional<Path>> dataRoot) {
+  CommandAudit(ClusterConfig config, Environment environment, Supplier<Optional<Path>> dataRoot) {
+    this.thread = environment.newExecutor("audit");
     this.access = config.access();
     this.dataRoot = dataRoot;
     this.enabled = config.tolerance().isSecure();
@@ -69,7 +72,11 @@ final class CommandAudit {
     if (!enabled || thread.isShutdown()) {
       return execution.get();
     }
-    room.acquireUninterruptibly();
+    while (!room.tryAcquire()) {
+      thread
+          .environment()
+          .join(thread.environment().completeOnTimeout(new CompletableFuture<>(), null, ROOM_POLL));
+    }
     CompletableFuture<Outcome> result = new CompletableFuture<>();
     result.whenComplete((outcome, error) -> room.release());
     runAsync(() -> {
@@ -143,7 +150,8 @@ final class CommandAudit {
     fields.putAll(
         switch (outcome) {
           case Outcome.Ok _ -> Map.of("outcome", "ok");
-          case Outcome.Fail fail -> Map.of("outcome", "failed", "reason", fail.reason().name());
+          case Outcome.Fail fail ->
+              ImmutableMap.of("outcome", "failed", "reason", fail.reason().name());
           case Outcome.Info _ -> Map.of("outcome", "not known");
         });
     try {

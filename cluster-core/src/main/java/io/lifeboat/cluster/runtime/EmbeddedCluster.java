@@ -18,8 +18,8 @@ import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.concurrent.Futures;
-import io.lifeboat.cluster.concurrent.Threads;
 import io.lifeboat.cluster.engine.Engine;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -27,6 +27,7 @@ import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.cluster.storage.keyvalue.RecordedValue;
@@ -35,13 +36,12 @@ import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.cluster.text.Redaction;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -54,12 +54,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedCluster.class);
-  private static final long CLOSE_LIMIT_MS = 30_000;
+  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(30);
 
   /** Less than a recording may take, because the directory keeps the histories of ten runs. */
   private static final long HISTORY_BYTES = 256L * 1024 * 1024;
 
   private final ClusterConfig config;
+  private final Environment environment;
   private final boolean isRecorded;
   private final FactPump facts;
   private final BusyMachineMonitor busyMachine;
@@ -68,8 +69,8 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicBoolean closed = new AtomicBoolean();
   private final CompletableFuture<Void> startResult = new CompletableFuture<>();
-  private final CountDownLatch ended = new CountDownLatch(1);
-  private volatile @Nullable Thread starting;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private volatile CompletableFuture<Void> opening = CompletableFuture.completedFuture(null);
   private volatile @Nullable DataDirectory directory;
   private volatile @Nullable HistoryWriter history;
   private volatile @Nullable ClusterConductor conductor;
@@ -87,10 +88,14 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   private EmbeddedCluster(ClusterConfig config, boolean isRecorded) {
     this.config = config;
     this.isRecorded = isRecorded;
-    this.facts = new FactPump(config.hosting().placement() != Placement.THREADS);
-    this.busyMachine = new BusyMachineMonitor(facts);
+    this.environment =
+        config.time() == TimeMode.SIMULATED
+            ? Environment.simulated(config.seed())
+            : Environment.real();
+    this.facts = new FactPump(environment, config.hosting().placement() != Placement.THREADS);
+    this.busyMachine = new BusyMachineMonitor(environment, facts);
     facts.subscribe(busyMachine);
-    this.audit = new CommandAudit(config, this::dataRoot);
+    this.audit = new CommandAudit(config, environment, this::dataRoot);
   }
 
   @Override
@@ -99,9 +104,14 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   }
 
   @Override
+  public Environment environment() {
+    return environment;
+  }
+
+  @Override
   public CompletionStage<Void> start() {
     if (started.compareAndSet(false, true)) {
-      starting = Thread.ofPlatform().name("cluster-start").daemon(true).start(this::open);
+      opening = CompletableFuture.runAsync(this::open, environment.slowWork("cluster-start"));
     }
     return startResult.minimalCompletionStage();
   }
@@ -109,7 +119,13 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   private void open() {
     try {
       Optional<Phrase> impossible =
-          NotOffered.cluster(config.engine(), config.tolerance(), config.hosting().placement());
+          NotOffered.cluster(config.engine(), config.tolerance(), config.hosting().placement())
+              .or(() ->
+                  NotOffered.time(
+                      config.time(),
+                      config.engine(),
+                      config.hosting().placement(),
+                      config.dataDirectory() != null));
       if (impossible.isPresent()) {
         throw new ExplainedIOException(impossible.get());
       }
@@ -125,22 +141,20 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
               config.heartbeatMs(),
               config.flushOnCommit() || config.engine().has(EngineKind.Trait.ALWAYS_FLUSHES),
               config.seed(),
-              config.engine()));
+              config.engine(),
+              config.time() == TimeMode.SIMULATED));
       ClusterConductor opened;
       try {
-        opened = new ClusterConductor(config, facts, data);
+        opened = new ClusterConductor(config, environment, facts, data);
       } catch (IOException | RuntimeException | LinkageError e) {
         closeFiles();
         throw e;
       }
-      synchronized (this) {
-        if (closed.get()) {
-          opened.close();
-          closeFiles();
-          startResult.completeExceptionally(new IllegalStateException("closed before it started"));
-          return;
-        }
-        conductor = opened;
+      if (!adopt(opened)) {
+        opened.close();
+        closeFiles();
+        startResult.completeExceptionally(new IllegalStateException("closed before it started"));
+        return;
       }
       Futures.forward(opened.startAll(), startResult);
     } catch (LinkageError e) {
@@ -155,6 +169,12 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
     } catch (IOException | RuntimeException e) {
       startResult.completeExceptionally(e);
     }
+  }
+
+  /** Returns false if the cluster was closed meanwhile. */
+  private synchronized boolean adopt(ClusterConductor opened) {
+    conductor = closed.get() ? null : opened;
+    return conductor != null;
   }
 
   @Override
@@ -237,7 +257,9 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   @Override
   public Optional<Path> leaveData() {
     ClusterConductor running = conductor;
-    return running == null || config.hosting().placement() == Placement.HOSTS
+    return running == null
+            || config.hosting().placement() == Placement.HOSTS
+            || config.time() == TimeMode.SIMULATED
         ? Optional.empty()
         : Optional.of(running.retainData());
   }
@@ -280,7 +302,9 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   @Override
   public void close() {
     if (!closed.compareAndSet(false, true)) {
-      awaitEnd();
+      if (!environment.awaitQuietly(ended, CLOSE_LIMIT)) {
+        LOG.warn("The cluster is still closing after {}", CLOSE_LIMIT);
+      }
       return;
     }
     try {
@@ -289,7 +313,8 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
         running = conductor;
       }
       if (running == null) {
-        awaitStart();
+        // A start in progress notices that the cluster is closed, and closes what it has opened.
+        environment.awaitQuietly(opening, CLOSE_LIMIT);
       } else {
         running.close();
       }
@@ -299,7 +324,8 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
       busyMachine.close();
       closeFiles();
     } finally {
-      ended.countDown();
+      ended.complete(null);
+      environment.close();
     }
   }
 
@@ -312,25 +338,6 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
     if (directory != null) {
       directory.close();
       directory = null;
-    }
-  }
-
-  /** A start in progress notices that the cluster is closed, and closes what it has opened. */
-  private void awaitStart() {
-    Thread thread = starting;
-    if (thread == null) {
-      return;
-    }
-    Threads.join(thread, CLOSE_LIMIT_MS);
-  }
-
-  private void awaitEnd() {
-    try {
-      if (!ended.await(CLOSE_LIMIT_MS, TimeUnit.MILLISECONDS)) {
-        LOG.warn("The cluster is still closing after {} ms", CLOSE_LIMIT_MS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 }

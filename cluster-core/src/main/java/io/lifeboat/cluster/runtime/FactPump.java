@@ -1,11 +1,13 @@
 package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.command.CommandId;
-import io.lifeboat.cluster.concurrent.Threads;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -36,9 +38,11 @@ final class FactPump implements FactSink, AutoCloseable {
   private final BlockingQueue<QueuedFact> queue = new ArrayBlockingQueue<>(CAPACITY);
   private final List<FactListener> listeners = new CopyOnWriteArrayList<>();
   private final AtomicLong dropped = new AtomicLong();
-  private final long startNanos = System.nanoTime();
-  private final Thread thread;
-  private volatile boolean closing;
+
+  private final Environment environment;
+  private final long startNanos;
+  private final SerialExecutor thread;
+  private final Runnable pumpSoon;
   private final PauseDetector pauses = new PauseDetector(POLL_MS * 1_000, this::onPause);
   private final AtomicLong pausedMicros = new AtomicLong();
   private volatile long wokeMicros;
@@ -51,14 +55,30 @@ final class FactPump implements FactSink, AutoCloseable {
    * Starts the thread. Set {@code ordered} if facts come from several processes and must be sorted
    * by time.
    */
-  FactPump(boolean ordered) {
+  FactPump(Environment environment, boolean ordered) {
+    this.environment = environment;
+    this.startNanos = environment.nanoTime();
     this.reorderBuffer = ordered ? new FactReorderBuffer() : null;
-    this.thread = Thread.ofPlatform().name("fact-pump").daemon(true).start(this::pump);
+    this.thread = environment.newExecutor("fact-pump");
+    this.pumpSoon = thread.trigger(this::pump);
+    poll();
+  }
+
+  /** Shows that the process runs, and publishes the facts that have waited for their order. */
+  private void poll() {
+    boolean isWaiting = reorderBuffer != null && !reorderBuffer.isEmpty();
+    thread.schedule(
+        () -> {
+          pump();
+          poll();
+        },
+        isWaiting ? POLL_MS / 5 : POLL_MS,
+        TimeUnit.MILLISECONDS);
   }
 
   @Override
   public long nowMicros() {
-    long now = (System.nanoTime() - startNanos) / 1_000;
+    long now = (environment.nanoTime() - startNanos) / 1_000;
     pauses.recordActivity(now);
     return now;
   }
@@ -100,6 +120,7 @@ final class FactPump implements FactSink, AutoCloseable {
     if (!queue.offer(fact)) {
       dropped.incrementAndGet();
     }
+    pumpSoon.run();
   }
 
   AutoCloseable subscribe(FactListener listener) {
@@ -108,27 +129,20 @@ final class FactPump implements FactSink, AutoCloseable {
   }
 
   private void pump() {
-    try {
-      while (!closing || !queue.isEmpty()) {
-        QueuedFact offered =
-            queue.poll(
-                reorderBuffer == null || reorderBuffer.isEmpty() ? POLL_MS : POLL_MS / 5,
-                TimeUnit.MILLISECONDS);
-        // A pause before the first fact is only a slow start.
-        if (offered != null && (arrivals > 0 || !(offered.fact() instanceof Fact.MachinePaused))) {
-          deliver(offered);
-        }
-        long lost = dropped.getAndSet(0);
-        if (lost > 0) {
-          deliver(
-              new QueuedFact(nowMicros(), FactRecord.CONDUCTOR, null, new Fact.FactsDropped(lost)));
-        }
-        publishDue(offered == null ? nowMicros() : offered.arrivedMicros());
+
+    for (QueuedFact offered = queue.poll(); offered != null; offered = queue.poll()) {
+      // A pause before the first fact is only a slow start.
+      if (arrivals > 0 || !(offered.fact() instanceof Fact.MachinePaused)) {
+        deliver(offered);
       }
-      publishDue(Long.MAX_VALUE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      long lost = dropped.getAndSet(0);
+      if (lost > 0) {
+        deliver(
+            new QueuedFact(nowMicros(), FactRecord.CONDUCTOR, null, new Fact.FactsDropped(lost)));
+      }
+      publishDue(offered.arrivedMicros());
     }
+    publishDue(nowMicros());
   }
 
   private void deliver(QueuedFact offered) {
@@ -167,7 +181,11 @@ final class FactPump implements FactSink, AutoCloseable {
   /** Delivers the queued facts, then ends the thread. */
   @Override
   public void close() {
-    closing = true;
-    Threads.join(thread, 5_000);
+    thread.finishWith(
+        () -> {
+          pump();
+          publishDue(Long.MAX_VALUE);
+        },
+        Duration.ofSeconds(5));
   }
 }

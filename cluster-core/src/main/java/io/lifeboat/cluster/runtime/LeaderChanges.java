@@ -9,8 +9,8 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -87,10 +87,12 @@ final class LeaderChanges implements LeaderListener {
   }
 
   private void startLoad() {
+    CompletableFuture<Void> nodes =
+        context.call(() -> Futures.allOf(context.nodeHandles().stream().map(NodeHandle::started)));
     CompletableFuture<Void> started =
         context
-            .call(() -> Futures.allOf(context.nodeHandles().stream().map(NodeHandle::started)))
-            .completeOnTimeout(null, STARTS_LIMIT_MS, TimeUnit.MILLISECONDS)
+            .environment
+            .completeOnTimeout(nodes, null, Duration.ofMillis(STARTS_LIMIT_MS))
             .handle((_, _) -> null)
             .thenCompose(_ ->
                 context.call(() ->

@@ -12,9 +12,9 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.recovery.repair.StateCopyGuard;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Compacts and reads the logs of nodes on request. */
 record LogCommands(
@@ -43,9 +43,11 @@ record LogCommands(
     JournaledNodeProcess process = Objects.requireNonNull(handle.journal());
     handle.beginOperation(Explanation.COMPACTING);
     long generation = handle.generation();
-    return guard
-        .compact(handle.node(), process, Compaction.Extent.ALL)
-        .orTimeout(COMPACT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+    return context
+        .environment
+        .orTimeout(
+            guard.compact(handle.node(), process, Compaction.Extent.ALL),
+            Duration.ofMillis(COMPACT_TIMEOUT_MS))
         .handleAsync(
             (compaction, error) -> {
               if (handle.generation() != generation) {

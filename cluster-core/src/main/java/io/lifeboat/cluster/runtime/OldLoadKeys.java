@@ -6,6 +6,8 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
@@ -14,11 +16,10 @@ import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.storage.keyvalue.Excerpt;
 import io.lifeboat.cluster.storage.keyvalue.ReplicaView;
 import io.lifeboat.cluster.storage.keyvalue.Versioned;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
@@ -27,7 +28,7 @@ import java.util.regex.Pattern;
  *
  * @param thread that of the backups, because a write would disturb a restore
  */
-record OldLoadKeys(ClientRequests requests, Executor thread) {
+record OldLoadKeys(ClientRequests requests, SerialExecutor thread) {
   /** A run is named after its start: milliseconds in base 36, which start with k from 2019 on. */
   private static final Pattern KEY =
       Pattern.compile(Fact.KeysDeleted.LOAD_PREFIX + "[k-z][0-9a-z]{7}/k\\d+");
@@ -47,14 +48,15 @@ record OldLoadKeys(ClientRequests requests, Executor thread) {
 
   private Outcome deleteAll() {
     // A leader that answers a read has applied its log, so its list of keys is complete.
-    OperationResult read = send(new Operation.Get(Fact.KeysDeleted.LOAD_PREFIX)).join();
+    OperationResult read =
+        thread.environment().join(send(new Operation.Get(Fact.KeysDeleted.LOAD_PREFIX)));
     if (!(read instanceof OperationResult.Ok ok)) {
       return Outcomes.of(read);
     }
     NodeHandle leader = requests.context().nodeHandle(ok.leader());
     NodeProcess process = leader.process();
     if (process == null) {
-      return Outcomes.unavailable(leader).join();
+      return Outcomes.unavailable(leader).resultNow();
     }
     Set<String> audited = requests.writes().writtenKeys();
     long deleted = 0;
@@ -67,7 +69,7 @@ record OldLoadKeys(ClientRequests requests, Executor thread) {
               .map(this::deleteIfWrittenByLoad)
               .toList();
       for (CompletableFuture<OperationResult> answer : answers) {
-        OperationResult result = answer.join();
+        OperationResult result = thread.environment().join(answer);
         if (!(result instanceof OperationResult.Ok done)) {
           return new Outcome.Info(Explanation.INTERRUPTED.of(Outcomes.of(result).explanation()));
         }
@@ -79,11 +81,13 @@ record OldLoadKeys(ClientRequests requests, Executor thread) {
         : new Outcome.Ok(Explanation.OLD_LOAD_DELETED.of(deleted));
   }
 
-  private static List<String> list(ReplicaView replica, String after) {
-    return replica
-        .excerpt(new Excerpt.Query(0, List.of(), List.of(Fact.KeysDeleted.LOAD_PREFIX), after))
-        .orTimeout(ClusterNetwork.CLIENT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-        .join()
+  private List<String> list(ReplicaView replica, String after) {
+    Environment environment = thread.environment();
+    CompletableFuture<Excerpt> excerpt =
+        replica.excerpt(
+            new Excerpt.Query(0, List.of(), List.of(Fact.KeysDeleted.LOAD_PREFIX), after));
+    return environment
+        .join(environment.orTimeout(excerpt, Duration.ofMillis(ClusterNetwork.CLIENT_TIMEOUT_MS)))
         .listed();
   }
 

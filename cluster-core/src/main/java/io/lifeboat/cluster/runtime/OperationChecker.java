@@ -4,14 +4,14 @@ import io.lifeboat.cluster.checker.linearizability.CheckLimits;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityFacts;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityMonitor;
 import io.lifeboat.cluster.checker.linearizability.StartingValue;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,7 +32,7 @@ final class OperationChecker implements AutoCloseable {
 
   private final FactSink facts;
   private final OperationRecorder recorder;
-  private final ExecutorService thread;
+  private final SerialExecutor thread;
   private final AtomicInteger waiting = new AtomicInteger();
 
   private final AtomicLong notFollowed = new AtomicLong();
@@ -44,12 +44,10 @@ final class OperationChecker implements AutoCloseable {
   private long untilMicros;
   private Fact.@Nullable OperationsJudged last;
 
-  OperationChecker(FactSink facts, OperationRecorder recorder) {
+  OperationChecker(Environment environment, FactSink facts, OperationRecorder recorder) {
     this.facts = facts;
     this.recorder = recorder;
-    this.thread =
-        Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("operation-judge").daemon(true).factory());
+    this.thread = environment.newExecutor("operation-judge");
   }
 
   /** Reports the operations that have ended since the last call. Call it about once a second. */

@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.concurrent.SamplingPace;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FilePart;
@@ -14,6 +15,7 @@ import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.node.Replica;
 import io.lifeboat.cluster.storage.keyvalue.Excerpt;
 import io.lifeboat.cluster.storage.keyvalue.Versioned;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,7 +30,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -153,13 +154,15 @@ final class ValueSampler {
         answers.put(replica.node(), answer);
       }
     }
-    CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
-        .completeOnTimeout(null, ANSWER_MS, TimeUnit.MILLISECONDS)
+    context
+        .environment
+        .completeOnTimeout(
+            Futures.allOf(answers.values().stream()), null, Duration.ofMillis(ANSWER_MS))
         .whenCompleteAsync(
             (done, error) -> {
               answers.values().removeIf(answer -> answer.state() != Future.State.SUCCESS);
               notBeforeMicros = began + SamplingPace.intervalMicros(answerMicros);
-              report(index, keys, Maps.transformValues(answers, CompletableFuture::join));
+              report(index, keys, Maps.transformValues(answers, CompletableFuture::resultNow));
               listedSearch = searched;
             },
             context::run);

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,7 +27,7 @@ record WriteAuditor(
     WorkloadGenerator workload,
     OutsideWrites outside,
     WriteLedger writes,
-    ScheduledExecutorService timer,
+    SerialExecutor timer,
     long quietLimitMs) {
   private static final int BATCH = 256;
   private static final long READ_TIMEOUT_MS = 10_000;
@@ -38,7 +38,7 @@ record WriteAuditor(
       WorkloadGenerator workload,
       OutsideWrites outside,
       WriteLedger writes,
-      ScheduledExecutorService timer) {
+      SerialExecutor timer) {
     this(sessions, workload, outside, writes, timer, QUIET_TIMEOUT_MS);
   }
 
@@ -50,7 +50,7 @@ record WriteAuditor(
     workload.stopIfSwitchedOff();
     CompletableFuture<WriteAudit> result = new CompletableFuture<>();
     outside.pause();
-    awaitQuiescence(System.nanoTime() / 1_000 + quietLimitMs * 1_000, result);
+    awaitQuiescence(nowMicros() + quietLimitMs * 1_000, result);
     // A copy, so that the pause also ends if the caller gives up.
     return result.whenComplete((_, _) -> outside.resume()).copy();
   }
@@ -70,10 +70,10 @@ record WriteAuditor(
               result.complete(audit);
             } else {
               // Some keys may have been read before a restore, and others after it.
-              awaitQuiescence(System.nanoTime() / 1_000 + quietLimitMs * 1_000, result);
+              awaitQuiescence(nowMicros() + quietLimitMs * 1_000, result);
             }
           });
-    } else if (System.nanoTime() / 1_000 < deadlineMicros) {
+    } else if (nowMicros() < deadlineMicros) {
       timer.schedule(() -> awaitQuiescence(deadlineMicros, result), 20, TimeUnit.MILLISECONDS);
     } else {
       String open =
@@ -83,6 +83,10 @@ record WriteAuditor(
       result.completeExceptionally(
           new IllegalStateException(open + " after " + quietLimitMs + " ms"));
     }
+  }
+
+  private long nowMicros() {
+    return timer.environment().nanoTime() / 1_000;
   }
 
   /** Reads a key. An unanswered read is retried in another session. */
@@ -114,6 +118,6 @@ record WriteAuditor(
                                 ? new WriteLedger.ReadBack.Found(ok.entry())
                                 : new WriteLedger.ReadBack.Unreadable())))
             .toArray(CompletableFuture[]::new);
-    CompletableFuture.allOf(reads).thenRunAsync(() -> readBack(keys, to, read, then));
+    CompletableFuture.allOf(reads).thenRunAsync(() -> readBack(keys, to, read, then), timer);
   }
 }

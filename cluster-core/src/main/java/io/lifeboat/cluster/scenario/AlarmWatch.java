@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import java.util.Set;
@@ -29,8 +30,8 @@ public interface AlarmWatch extends FactListener {
    */
   record Seen(Set<String> raised, Set<String> active) {
     public Seen {
-      raised = Set.copyOf(raised);
-      active = Set.copyOf(active);
+      raised = ImmutableSet.copyOf(raised);
+      active = ImmutableSet.copyOf(active);
     }
   }
 

@@ -1,9 +1,9 @@
 package io.lifeboat.cluster.scenario;
 
+import io.lifeboat.cluster.environment.Environment;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,16 +17,18 @@ record Awaited<T>(@Nullable T value, String failure) {
    *
    * @param what the start of the sentence for a failure
    */
-  static <T> Awaited<T> of(CompletionStage<T> stage, long limitMs, String what)
+  static <T> Awaited<T> of(
+      Environment environment, CompletionStage<T> stage, long limitMs, String what)
       throws InterruptedException {
-    try {
-      return new Awaited<>(stage.toCompletableFuture().get(limitMs, TimeUnit.MILLISECONDS), "");
-    } catch (TimeoutException e) {
+    CompletableFuture<T> future = stage.toCompletableFuture();
+    if (!environment.await(future, Duration.ofMillis(limitMs))) {
       return new Awaited<>(null, what + " within " + limitMs + " ms.");
-    } catch (ExecutionException e) {
-      Throwable cause = e.getCause() == null ? e : e.getCause();
+    }
+    if (future.isCompletedExceptionally()) {
+      Throwable cause = future.exceptionNow();
       return new Awaited<>(
           null, what + ": " + (cause.getMessage() == null ? cause : cause.getMessage()) + ".");
     }
+    return new Awaited<>(future.resultNow(), "");
   }
 }

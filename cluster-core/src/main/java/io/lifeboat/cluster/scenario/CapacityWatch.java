@@ -1,7 +1,5 @@
 package io.lifeboat.cluster.scenario;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.DoubleSummaryStatistics;
 import java.util.function.DoubleSupplier;
 
@@ -28,11 +26,6 @@ final class CapacityWatch {
    */
   CapacityWatch(DoubleSupplier cpuLoad) {
     this.cpuLoad = cpuLoad;
-  }
-
-  static CapacityWatch ofThisMachine() {
-    return new CapacityWatch(
-        () -> ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.checker.ClientSummary;
 import io.lifeboat.cluster.model.PriorityFigures;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -32,7 +33,7 @@ public record ComparedRun(
     nodes = nodes == null ? null : List.copyOf(nodes);
     offered = offered == null ? null : List.copyOf(offered);
     if (stepTimesMs != null) {
-      stepTimesMs = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(stepTimesMs)));
+      stepTimesMs = Collections.unmodifiableMap(new TreeMap<>(ImmutableMap.copyOf(stepTimesMs)));
     }
   }
 

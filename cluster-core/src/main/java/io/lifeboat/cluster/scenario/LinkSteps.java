@@ -8,6 +8,7 @@ import static io.lifeboat.cluster.scenario.Target.ByRole.MINORITY;
 import static io.lifeboat.cluster.scenario.Target.ByRole.RANDOM;
 import static io.lifeboat.cluster.scenario.Target.ByRole.REST;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.CommandType;
@@ -136,7 +137,9 @@ final class LinkSteps {
       Context context) {
     Arguments arguments =
         effect
-            .with(KINDS.name(), Set.copyOf(step.words(KINDS, FileError.UNKNOWN_MESSAGE_KIND::of)))
+            .with(
+                KINDS.name(),
+                ImmutableSet.copyOf(step.words(KINDS, FileError.UNKNOWN_MESSAGE_KIND::of)))
             .with(DURATION, context.readDuration(step));
     TargetParser names = context.endpoints(step);
     return new StepAction.OnLinks(

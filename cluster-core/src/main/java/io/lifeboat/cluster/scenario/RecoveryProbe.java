@@ -33,11 +33,10 @@ final class RecoveryProbe implements AutoCloseable {
   private final long limitMs;
   private final boolean impatient;
   private final BiConsumer<Command, Consumer<Outcome>> commands;
-  private final long beganNanos = System.nanoTime();
-  private final SchedulingDelayMeter delays = SchedulingDelayMeter.start();
-  private final CapacityWatch capacity = CapacityWatch.ofThisMachine();
-
-  private long nextWriteNanos = beganNanos;
+  private final long beganNanos;
+  private final SchedulingDelayMeter delays;
+  private final CapacityWatch capacity;
+  private long nextWriteNanos;
   private boolean writing;
   private volatile @Nullable Outcome answer;
   private String lastAnswer = "no answer";
@@ -61,13 +60,17 @@ final class RecoveryProbe implements AutoCloseable {
     this.wording = wording;
     this.limitMs = limitMs;
     this.commands = commands;
+    this.beganNanos = state.environment.nanoTime();
+    this.nextWriteNanos = beganNanos;
+    this.delays = SchedulingDelayMeter.start(state.environment);
+    this.capacity = new CapacityWatch(state.environment.resources()::cpuLoad);
   }
 
   /** Whether there is a {@link #result}. There is none while the cluster still has time. */
   boolean poll() {
     NodeId leader = state.queryRecovery(RecoveryState::leader).orElse(null);
     processResponse(leader);
-    long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+    long waitedMs = TimeUnit.NANOSECONDS.toMillis(state.environment.nanoTime() - beganNanos);
     long awaited = writtenIndex < 0 ? commitIndexOf(leader) : lowestAppliedIndex();
     capacity.observe(waitedMs, awaited, state.queryRecovery(RecoveryState::hasSlowDisk));
     List<String> behind =
@@ -93,7 +96,7 @@ final class RecoveryProbe implements AutoCloseable {
   }
 
   private void write() {
-    long now = System.nanoTime();
+    long now = state.environment.nanoTime();
     if (writtenIndex < 0 && !writing && now - nextWriteNanos >= 0) {
       writing = true;
       nextWriteNanos = now + WRITE_PAUSE_NANOS;

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -277,7 +278,7 @@ final class RecoveryState {
       needed.add(picture.members());
     }
     for (Collection<NodeId> voters : needed) {
-      Topology present = new Topology(Set.copyOf(voters), up, Set.of());
+      Topology present = new Topology(ImmutableSet.copyOf(voters), up, Set.of());
       if (!voters.isEmpty() && !present.hasQuorum()) {
         return Optional.of(
             present.running().size() + " of " + English.count(voters.size(), "voter"));

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.TimeMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -20,6 +21,7 @@ final class RunReporter {
 
   private final Scenario scenario;
   private final long seed;
+  private final TimeMode time;
   private final RunState state;
   private final StepSequence sequence;
 
@@ -34,7 +36,8 @@ final class RunReporter {
   private Fact.@Nullable OperationsJudged clientHistory;
   private String clientHistoryMissing = "";
 
-  RunReporter(Scenario scenario, long seed, RunState state, StepSequence sequence) {
+  RunReporter(Scenario scenario, long seed, TimeMode time, RunState state, StepSequence sequence) {
+    this.time = time;
     this.scenario = scenario;
     this.seed = seed;
     this.state = state;
@@ -127,7 +130,8 @@ final class RunReporter {
             ? null
             : new ScenarioReport.UnansweredWrites(
                 audit.notKnownApplied(), audit.notKnown() - audit.notKnownApplied()),
-        scenario.engine().isImplied() ? null : scenario.engine().word());
+        scenario.engine().isImplied() ? null : scenario.engine().word(),
+        time == TimeMode.REAL ? null : "simulated");
   }
 
   private ScenarioReport.Operations operations(OperationCounter.Totals totals) {

@@ -12,6 +12,8 @@ import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.concurrent.ChangeSignal;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -19,6 +21,7 @@ import io.lifeboat.cluster.fact.FailoverTracker;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -36,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 final class RunState implements FactListener {
   private static final long CALM_MS = 1_000;
 
+  final Environment environment;
+  private final ChangeSignal changes;
   private final DigestAgreement digests = new DigestAgreement();
   private final AvailabilityTracker availability = new AvailabilityTracker();
   private final OperationCounter operations = new OperationCounter();
@@ -60,14 +65,16 @@ final class RunState implements FactListener {
   private long quietSequence;
   private long calmMs;
 
-  RunState(Random random) {
+  RunState(Environment environment, Random random) {
+    this.environment = environment;
+    this.changes = new ChangeSignal(environment);
     this.targets = new TargetResolver(picture, random);
   }
 
   @Override
   public synchronized void onFact(FactRecord record) {
     applyFact(record);
-    notifyAll();
+    changes.signal();
   }
 
   synchronized List<Fact.RepairChanged> repairs() {
@@ -149,21 +156,16 @@ final class RunState implements FactListener {
 
   /** Makes waiting threads check their conditions again. */
   synchronized void signal() {
-    notifyAll();
+    changes.signal();
   }
 
   /** Waits until the condition holds, up to a time limit. Returns whether it holds. */
-  synchronized boolean await(BooleanSupplier condition, long limitNanos)
-      throws InterruptedException {
-    long deadline = System.nanoTime() + limitNanos;
-    while (!condition.getAsBoolean()) {
-      long left = deadline - System.nanoTime();
-      if (left <= 0) {
-        return false;
-      }
-      TimeUnit.NANOSECONDS.timedWait(this, left);
-    }
-    return true;
+  boolean await(BooleanSupplier condition, long limitNanos) throws InterruptedException {
+    return changes.await(() -> holds(condition), Duration.ofNanos(limitNanos));
+  }
+
+  private synchronized boolean holds(BooleanSupplier condition) {
+    return condition.getAsBoolean();
   }
 
   boolean awaitMs(BooleanSupplier condition, long limitMs) throws InterruptedException {

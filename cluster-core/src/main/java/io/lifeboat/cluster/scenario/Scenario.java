@@ -1,10 +1,12 @@
 package io.lifeboat.cluster.scenario;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.List;
@@ -44,7 +46,7 @@ public record Scenario(
   public static final long DEFAULT_SETTLE_MS = 10_000;
 
   public Scenario {
-    description = Map.copyOf(description);
+    description = ImmutableMap.copyOf(description);
     steps = List.copyOf(steps);
     checks = List.copyOf(checks);
   }
@@ -153,7 +155,8 @@ public record Scenario(
         null,
         engine,
         hosting,
-        Access.FULL);
+        Access.FULL,
+        TimeMode.REAL);
   }
 
   /** The alarms that its checks name. */

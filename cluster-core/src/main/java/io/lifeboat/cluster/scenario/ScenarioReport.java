@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.ClientSummary;
@@ -20,7 +21,7 @@ import tools.jackson.databind.ObjectWriter;
  * values are null.
  *
  * @param scenario the scenario's name
- * @param seed for all random choices except the engine's own timers
+ * @param seed for all random choices; in real time, not for the engine's own timers
  * @param durationMs how long the load and the steps took
  * @param unavailableMs how long no client request was acknowledged in that time
  * @param verdict broken if any check is broken, not known if any is not known, else holds
@@ -29,6 +30,7 @@ import tools.jackson.databind.ObjectWriter;
  * @param startupMs from the start of the cluster to its first acknowledged write
  * @param algorithm "raft" or "paxos"; null in older reports, which all used Raft
  * @param engine its name; null for the usual engine of the algorithm
+ * @param time "simulated", or null for real time
  */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record ScenarioReport(
@@ -52,7 +54,8 @@ public record ScenarioReport(
     @Nullable ClientSummary clients,
     @Nullable String algorithm,
     @Nullable UnansweredWrites unansweredWrites,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String engine) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String engine,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String time) {
 
   private static final ObjectWriter WRITER =
       JsonMappers.INDENTED
@@ -92,6 +95,12 @@ public record ScenarioReport(
       long acknowledgedReads,
       long acknowledgedWrites,
       @Nullable Long doubled) {}
+
+  /** Whether all its times are simulated, and so measure no machine. */
+  @JsonIgnore
+  public boolean isSimulated() {
+    return time != null;
+  }
 
   /** The report as JSON, indented, with a trailing line break. */
   public String toJson() {

@@ -46,9 +46,9 @@ final class ScenarioRun {
     this.cluster = cluster;
     this.alarms = alarms;
     this.listener = listener;
-    this.state = new RunState(new Random(seed));
+    this.state = new RunState(cluster.environment(), new Random(seed));
     this.steps = new StepSequence(scenario, limits, cluster, state, wording, untilBroken, listener);
-    this.reporter = new RunReporter(scenario, seed, state, steps);
+    this.reporter = new RunReporter(scenario, seed, cluster.config().time(), state, steps);
   }
 
   void onFact(FactRecord record) {
@@ -57,12 +57,12 @@ final class ScenarioRun {
   }
 
   RunResult run() throws InterruptedException {
-    long startedNanos = System.nanoTime();
+    long startedNanos = cluster.environment().nanoTime();
     String obstacle = start();
     if (obstacle != null) {
       reporter.onStartFailed(obstacle);
     } else {
-      reporter.onStarted(StepSequence.millisSince(startedNanos));
+      reporter.onStarted(steps.millisSince(startedNanos));
       executeSteps();
       if (steps.isBroken()) {
         reporter.onEndedEarly("The run ended at the first broken check.");
@@ -77,7 +77,12 @@ final class ScenarioRun {
   /** Starts the cluster. Returns the reason for a failure, or null. */
   private @Nullable String start() throws InterruptedException {
     String failure =
-        Awaited.of(cluster.start(), limits.startMs(), "The cluster did not start").failure();
+        Awaited.of(
+                cluster.environment(),
+                cluster.start(),
+                limits.startMs(),
+                "The cluster did not start")
+            .failure();
     if (!failure.isEmpty()) {
       return failure;
     }
@@ -97,7 +102,7 @@ final class ScenarioRun {
   }
 
   private void executeSteps() throws InterruptedException {
-    try (SchedulingDelayMeter delays = SchedulingDelayMeter.start()) {
+    try (SchedulingDelayMeter delays = SchedulingDelayMeter.start(cluster.environment())) {
       long beganMicros = state.lastAtMicros();
       long earlierElections = state.elections();
       if (listener != null) {
@@ -122,7 +127,11 @@ final class ScenarioRun {
     WorkloadSettings workload = steps.workload();
     if (workload.enabled()) {
       Command stop = new OperatorCommand.SetWorkload(workload.withEnabled(false));
-      Awaited.of(cluster.submit(stop).outcome(), limits.outcomeMs(), "The load was not stopped");
+      Awaited.of(
+          cluster.environment(),
+          cluster.submit(stop).outcome(),
+          limits.outcomeMs(),
+          "The load was not stopped");
       long stopped = state.lastSequence();
       state.awaitMs(() -> state.isQuietSince(stopped), limits.quietMs());
     }
@@ -130,6 +139,7 @@ final class ScenarioRun {
     if (state.awaitMs(state::isDigestVerdictReached, scenario.settleMs())) {
       // The incremental digests do not reflect damage in memory.
       Awaited.of(
+          cluster.environment(),
           cluster.submit(new OperatorCommand.CompareReplicas()).outcome(),
           limits.outcomeMs(),
           "The replicas were not compared");
@@ -140,7 +150,15 @@ final class ScenarioRun {
   /** The operations are judged last, so that the reads of the audit are checked too. */
   private void audit() throws InterruptedException {
     reporter.onAudited(
-        Awaited.of(cluster.auditWrites(), limits.auditMs(), "The writes were not read back"),
-        Awaited.of(cluster.judgeOperations(), limits.auditMs(), "The operations were not checked"));
+        Awaited.of(
+            cluster.environment(),
+            cluster.auditWrites(),
+            limits.auditMs(),
+            "The writes were not read back"),
+        Awaited.of(
+            cluster.environment(),
+            cluster.judgeOperations(),
+            limits.auditMs(),
+            "The operations were not checked"));
   }
 }

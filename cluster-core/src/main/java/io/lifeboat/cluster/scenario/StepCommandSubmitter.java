@@ -88,7 +88,7 @@ final class StepCommandSubmitter {
               outcome -> {
                 run.addOutcome(outcome);
                 scheduler.schedule(
-                    System.nanoTime(),
+                    state.environment.nanoTime(),
                     () -> submitSequentially(run, commands.subList(1, commands.size())));
               }));
     }
@@ -109,7 +109,7 @@ final class StepCommandSubmitter {
         new OperatorCommand.StopNode(node),
         stopped -> {
           run.addOutcome(stopped);
-          long at = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
+          long at = state.environment.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
           scheduler.schedule(at, () -> submit(run, new OperatorCommand.StartNode(node)));
         });
   }

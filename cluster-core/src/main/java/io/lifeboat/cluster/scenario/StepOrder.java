@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -71,19 +72,21 @@ public record StepOrder(
 
   private static StepOrder partition(StepAction.Partition cut, Finder finder) {
     List<NodeId> groupA = finder.find(cut.groupA(), Set.of());
-    List<NodeId> groupB = finder.find(cut.groupB(), Set.copyOf(groupA));
+    List<NodeId> groupB = finder.find(cut.groupB(), ImmutableSet.copyOf(groupA));
     if (groupA.isEmpty() || groupB.isEmpty()) {
       return nobody(groupA.isEmpty() ? cut.groupA() : cut.groupB());
     }
     Command command =
-        new NemesisCommand.PartitionNodes(Set.copyOf(groupA), Set.copyOf(groupB), cut.durationMs());
+        new NemesisCommand.PartitionNodes(
+            ImmutableSet.copyOf(groupA), ImmutableSet.copyOf(groupB), cut.durationMs());
     return new StepOrder(groupA, groupB, List.of(command), null);
   }
 
   private static StepOrder forLinks(StepAction.OnLinks on, Finder finder) {
     Target others = on.to() == null ? EVERYBODY : on.to();
     List<NodeId> from = finder.find(on.from(), Set.of());
-    List<NodeId> to = finder.find(others, others.isTheRest() ? Set.copyOf(from) : Set.of());
+    List<NodeId> to =
+        finder.find(others, others.isTheRest() ? ImmutableSet.copyOf(from) : Set.of());
     Set<Link> links = on.both() ? LinkShapes.between(from, to) : LinkShapes.oneWay(from, to);
     if (links.isEmpty()) {
       return nobody(from.isEmpty() || on.to() == null ? on.from() : others);
@@ -93,7 +96,7 @@ public record StepOrder(
 
   private static StepOrder forPair(StepAction.OnPair on, Finder finder) {
     List<NodeId> from = finder.find(on.from(), Set.of());
-    List<NodeId> to = finder.find(on.to(), Set.copyOf(from));
+    List<NodeId> to = finder.find(on.to(), ImmutableSet.copyOf(from));
     if (from.size() != 1 || to.size() != 1) {
       return nobody(from.isEmpty() ? on.from() : on.to());
     }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
@@ -52,7 +53,7 @@ final class StepRun {
   }
 
   synchronized Set<CommandId> commands() {
-    return Set.copyOf(commands);
+    return ImmutableSet.copyOf(commands);
   }
 
   synchronized void addOutcome(Outcome outcome) {

@@ -106,12 +106,12 @@ final class StepSequence {
 
   /** Starts the scenario's clock, and returns how many milliseconds later the steps ended. */
   long run() throws InterruptedException {
-    beganNanos = System.nanoTime();
+    beganNanos = nowNanos();
     eventsAfter = state.lastSequence();
     scheduleStep(0);
     scenario.recoveryCheck().ifPresent(check -> probeAfterLastFault(check.ms()));
     try {
-      for (long now = System.nanoTime(); !isFinished(now); now = System.nanoTime()) {
+      for (long now = nowNanos(); !isFinished(now); now = nowNanos()) {
         advance(now);
         broken = untilBroken && hasViolation();
       }
@@ -133,13 +133,17 @@ final class StepSequence {
       scheduler.runNext();
     } else {
       state.await(
-          () -> !next.equals(scheduler.nextNanos()) || hasEvent() || isFinished(System.nanoTime()),
+          () -> !next.equals(scheduler.nextNanos()) || hasEvent() || isFinished(nowNanos()),
           wakeNanos(now, next) - now);
     }
   }
 
-  static long millisSince(long nanos) {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
+  private long nowNanos() {
+    return state.environment.nanoTime();
+  }
+
+  long millisSince(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(nowNanos() - nanos);
   }
 
   /** When the scenario's clock shows this time, unless it stands still again. */
@@ -149,7 +153,7 @@ final class StepSequence {
 
   /** Starts the scenario's clock again, so that later steps keep their distance from this one. */
   private void resume(long pausedSinceNanos) {
-    pausedNanos += System.nanoTime() - pausedSinceNanos;
+    pausedNanos += nowNanos() - pausedSinceNanos;
     paused = false;
   }
 
@@ -202,7 +206,7 @@ final class StepSequence {
     if (step.atMs() > (index == 0 ? 0 : scenario.steps().get(index - 1).atMs())) {
       eventsAfter = state.lastSequence();
     }
-    long now = System.nanoTime();
+    long now = nowNanos();
     Trigger when = step.followsPrevious() ? followingTrigger() : step.when();
     if (when == null) {
       executeWhenReady(index);
@@ -221,8 +225,7 @@ final class StepSequence {
   /** A step may have to wait for a leader or an earlier command. The next step waits for it. */
   private void executeWhenReady(int index) {
     Step step = scenario.steps().get(index);
-    scheduler.runWhen(
-        System.nanoTime(), waitedMs -> !isWaiting(step, waitedMs), () -> execute(index));
+    scheduler.runWhen(nowNanos(), waitedMs -> !isWaiting(step, waitedMs), () -> execute(index));
   }
 
   /** A step that is expected to be refused is submitted in any case. */
@@ -295,7 +298,7 @@ final class StepSequence {
   private void awaitRecovery(int index, long limitMs) {
     StepRun run = steps.get(index);
     List<StepRun> earlier = steps.subList(0, index);
-    long sinceNanos = System.nanoTime();
+    long sinceNanos = nowNanos();
     paused = true;
     Runnable continueSteps =
         () -> {
@@ -358,7 +361,7 @@ final class StepSequence {
         new RecoveryProbe(state, wording, limitMs, untilBroken, commands::submitTracked);
     probe = started;
     scheduler.runWhen(
-        System.nanoTime(),
+        nowNanos(),
         waitedMs -> started.poll(),
         () -> {
           started.close();

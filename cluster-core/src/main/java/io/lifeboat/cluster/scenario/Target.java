@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.List;
@@ -26,7 +27,7 @@ public record Target(List<Selector> selectors) {
       Sets.immutableEnumSet(ByRole.KILLED, ByRole.STOPPED, ByRole.ALL_STOPPED, ByRole.QUARANTINED);
 
   private static final Set<Selector> STATES =
-      Set.of(
+      ImmutableSet.of(
           ByRole.KILLED,
           ByRole.STOPPED,
           ByRole.ALL_STOPPED,

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -120,7 +121,8 @@ public final class TargetResolver {
 
   private List<NodeId> choose(TargetRole role, List<NodeId> candidates) {
     return role.choose(
-        new TargetRole.View(candidates, Set.copyOf(picture.members()), picture.leader()), random);
+        new TargetRole.View(candidates, ImmutableSet.copyOf(picture.members()), picture.leader()),
+        random);
   }
 
   private static List<NodeId> without(List<NodeId> nodes, Set<NodeId> gone) {

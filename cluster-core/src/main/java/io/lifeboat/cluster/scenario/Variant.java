@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
@@ -30,7 +31,7 @@ public record Variant(
   private static final String NOTHING = "nothing";
 
   public Variant {
-    strategies = Set.copyOf(strategies);
+    strategies = ImmutableSet.copyOf(strategies);
   }
 
   /** The cluster of a scenario at this level, with this algorithm. */
@@ -87,7 +88,7 @@ public record Variant(
   }
 
   /** The scenario with this variant's node count. */
-  Scenario of(Scenario scenario) {
+  public Scenario of(Scenario scenario) {
     return algorithm == null
         ? scenario.at(level)
         : scenario.on(engineOf(algorithm), scenario.hosting());

@@ -69,7 +69,10 @@ public final class AddressBook {
   /** Injects a fault: a certificate that is about to expire. It is not stored. */
   public void expireIn(NodeId node, long seconds) {
     Instant until = time.instant().plusSeconds(seconds);
-    pin(node, Identity.issue(node.value(), time.instant().minus(IdentityFiles.BACKDATED), until));
+    pin(
+        node,
+        Identity.issue(
+            node.value(), time.instant().minus(IdentityFiles.BACKDATED), until, files.keys()));
   }
 
   /** Injects a fault: a key that is neither pinned nor stored. */
@@ -86,7 +89,8 @@ public final class AddressBook {
     return Identity.issue(
         name,
         time.instant().minus(IdentityFiles.BACKDATED),
-        time.instant().plus(Duration.ofDays(90)));
+        time.instant().plus(Duration.ofDays(90)),
+        files.keys());
   }
 
   public void setClockOffset(NodeId node, long seconds) {

@@ -1,5 +1,8 @@
 package io.lifeboat.cluster.security;
 
+import com.google.common.collect.ImmutableMap;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.storage.datadir.DurableFile;
 import io.lifeboat.cluster.text.JsonMappers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -43,7 +47,7 @@ public final class AuditFile implements AutoCloseable {
 
   /** Starts a new file in this folder, which also keeps the console's key. */
   public AuditFile(Path folder) throws IOException {
-    Instant now = Instant.now();
+    Instant now = Environment.current().instant();
     // Readers compare its fingerprint with one that they have noted, and ignore its dates.
     console = new IdentityFiles(folder).loadOrCreate("console", 0, now);
     file =
@@ -58,7 +62,7 @@ public final class AuditFile implements AutoCloseable {
    */
   public void append(String event, Map<String, ?> fields) throws IOException {
     Map<String, Object> line = new LinkedHashMap<>();
-    line.put("time", Instant.now().toString());
+    line.put("time", Environment.current().instant().toString());
     line.put(EVENT, event);
     line.putAll(fields);
     line.put(PREVIOUS, previous);
@@ -71,7 +75,7 @@ public final class AuditFile implements AutoCloseable {
     while (bytes.hasRemaining()) {
       file.write(bytes);
     }
-    file.force(false);
+    DurableFile.flush(file, /* metadata= */ false);
     size = file.position();
     previous = hash(line);
   }
@@ -83,7 +87,7 @@ public final class AuditFile implements AutoCloseable {
   /** The last line. All of its content is signed. */
   static String closingLine(String previous, String signature) {
     return WRITER.writeValueAsString(
-        new TreeMap<>(Map.of(EVENT, "closed", PREVIOUS, previous, SIGNATURE, signature)));
+        new TreeMap<>(ImmutableMap.of(EVENT, "closed", PREVIOUS, previous, SIGNATURE, signature)));
   }
 
   @Override
@@ -95,7 +99,9 @@ public final class AuditFile implements AutoCloseable {
               HexFormat.of()
                   .formatHex(
                       Identity.sign(
-                          console.privateKey(), previous.getBytes(StandardCharsets.UTF_8)))));
+                          console.privateKey(),
+                          previous.getBytes(StandardCharsets.UTF_8),
+                          new SecureRandom()))));
     } catch (GeneralSecurityException e) {
       throw new IOException("the audit log cannot be signed", e);
     }

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.security.CertificateWriter.Purpose;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +21,7 @@ public final class CertificateAuthority {
   private final Identity identity;
 
   public CertificateAuthority(String name, Instant now) throws GeneralSecurityException {
-    self = Party.withNewKey(name);
+    self = Party.withNewKey(name, new SecureRandom());
     identity =
         CertificateWriter.issue(
             self,
@@ -43,7 +44,7 @@ public final class CertificateAuthority {
   public Identity issueUntil(String owner, Instant until) {
     try {
       return CertificateWriter.issue(
-          Party.withNewKey(owner),
+          Party.withNewKey(owner, new SecureRandom()),
           self,
           Purpose.LOOPBACK,
           until.minus(LIFE).minus(IdentityFiles.BACKDATED),

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.SecureRandom;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -14,7 +15,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Writes a minimal certificate (RFC 5280 §4.1) in DER. The JDK signs and reads certificates, but
@@ -56,12 +56,16 @@ final class CertificateWriter {
     }
   }
 
-  /** The subject or the issuer of a certificate. */
-  record Party(String name, KeyPair keys) {
-    static Party withNewKey(String name) throws GeneralSecurityException {
+  /**
+   * The subject or the issuer of a certificate.
+   *
+   * @param random for its serial numbers and signatures
+   */
+  record Party(String name, KeyPair keys, SecureRandom random) {
+    static Party withNewKey(String name, SecureRandom random) throws GeneralSecurityException {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-      generator.initialize(new ECGenParameterSpec("secp256r1"));
-      return new Party(name, generator.generateKeyPair());
+      generator.initialize(new ECGenParameterSpec("secp256r1"), random);
+      return new Party(name, generator.generateKeyPair(), random);
     }
 
     private byte[] encodeName() {
@@ -75,7 +79,7 @@ final class CertificateWriter {
       throws GeneralSecurityException {
     byte[] extensions = HexFormat.of().parseHex(purpose.extensions);
     byte[] none = {};
-    long serial = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+    long serial = issuer.random.nextLong(1, Long.MAX_VALUE);
     byte[] signed =
         encodeValue(
             SEQUENCE,
@@ -92,7 +96,7 @@ final class CertificateWriter {
             extensions.length == 0
                 ? none
                 : encodeValue(EXTENSIONS, encodeValue(SEQUENCE, extensions)));
-    byte[] signature = Identity.sign(issuer.keys.getPrivate(), signed);
+    byte[] signature = Identity.sign(issuer.keys.getPrivate(), signed, issuer.random);
     Base64.Encoder base64 = Base64.getEncoder();
     return new Identity(
         base64.encodeToString(subject.keys.getPrivate().getEncoded()),

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.security;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RefusalReason;
 import java.security.GeneralSecurityException;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Credentials(Identity identity, Map<String, NodeId> book, long clockAheadSeconds) {
   public Credentials {
-    book = Map.copyOf(book);
+    book = ImmutableMap.copyOf(book);
   }
 
   /** The fields of a certificate that are checked. */

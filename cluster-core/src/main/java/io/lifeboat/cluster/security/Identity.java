@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
+import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -23,8 +24,12 @@ public record Identity(String key, String certificate) {
 
   /** Creates a new key with a self-signed certificate. */
   public static Identity issue(String owner, Instant from, Instant until) {
+    return issue(owner, from, until, new SecureRandom());
+  }
+
+  static Identity issue(String owner, Instant from, Instant until, SecureRandom random) {
     try {
-      CertificateWriter.Party self = CertificateWriter.Party.withNewKey(owner);
+      CertificateWriter.Party self = CertificateWriter.Party.withNewKey(owner, random);
       return CertificateWriter.issue(self, self, CertificateWriter.Purpose.PINNED, from, until);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has the curve P-256", e);
@@ -66,9 +71,10 @@ public record Identity(String key, String certificate) {
     return Hashing.sha256().hashBytes(bytes).toString();
   }
 
-  static byte[] sign(PrivateKey key, byte[] content) throws GeneralSecurityException {
+  static byte[] sign(PrivateKey key, byte[] content, SecureRandom random)
+      throws GeneralSecurityException {
     Signature signature = Signature.getInstance(SIGNATURE);
-    signature.initSign(key);
+    signature.initSign(key, random);
     signature.update(content);
     return signature.sign();
   }

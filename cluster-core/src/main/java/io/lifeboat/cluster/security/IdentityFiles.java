@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Keeps identities as PEM files that only their owner can read. */
-public record IdentityFiles(Path folder) {
+public record IdentityFiles(Path folder, SecureRandom keys) {
   private static final Duration LIFE = Duration.ofDays(90);
 
   /** Each node number adds this much, so that no two certificates expire together. */
@@ -33,6 +34,10 @@ public record IdentityFiles(Path folder) {
   private static final String CERTIFICATE = "CERTIFICATE";
   private static final int PEM_LINE = 64;
   private static final int MAX_BYTES = 16 * 1024;
+
+  public IdentityFiles(Path folder) {
+    this(folder, new SecureRandom());
+  }
 
   /**
    * The stored identity, or a new one if there is none or it has expired. A file that cannot be
@@ -66,7 +71,7 @@ public record IdentityFiles(Path folder) {
   Identity renew(String owner, int number, Instant now) throws IOException {
     Identity identity =
         Identity.issue(
-            owner, now.minus(BACKDATED), now.plus(LIFE).plus(STAGGER.multipliedBy(number)));
+            owner, now.minus(BACKDATED), now.plus(LIFE).plus(STAGGER.multipliedBy(number)), keys);
     write(owner + ".pem", toPem(KEY, identity.key()) + toPem(CERTIFICATE, identity.certificate()));
     return identity;
   }
@@ -101,6 +106,10 @@ public record IdentityFiles(Path folder) {
   /** The identities in a data directory. */
   public static IdentityFiles in(Path root) {
     return new IdentityFiles(root.resolve("identities"));
+  }
+
+  public IdentityFiles withKeysFrom(SecureRandom source) {
+    return new IdentityFiles(folder, source);
   }
 
   /** Renews the stored identities of all nodes and the client, and returns their owners. */

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.workload;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ final class AcknowledgedHistories {
   }
 
   Set<String> keys() {
-    return Set.copyOf(keys);
+    return ImmutableSet.copyOf(keys);
   }
 
   /**

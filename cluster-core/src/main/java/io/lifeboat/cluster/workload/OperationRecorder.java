@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.workload;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.fact.Fact;
@@ -336,7 +337,7 @@ public final class OperationRecorder {
   }
 
   public synchronized Set<String> followedKeys() {
-    return Set.copyOf(followed.keySet());
+    return ImmutableSet.copyOf(followed.keySet());
   }
 
   /**
@@ -389,7 +390,7 @@ public final class OperationRecorder {
   /** The remaining operations at the end of the run. Open ones end as not known. */
   public synchronized List<Fact.OperationHistory> drainRemaining() {
     takesNewKeys = false;
-    untrack(Set.copyOf(followed.keySet()));
+    untrack(ImmutableSet.copyOf(followed.keySet()));
     return drainCompleted();
   }
 }

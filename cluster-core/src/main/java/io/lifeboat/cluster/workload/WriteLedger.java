@@ -2,6 +2,7 @@ package io.lifeboat.cluster.workload;
 
 import static io.lifeboat.cluster.text.English.count;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.checker.ReadAudit;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.engine.Operation;
@@ -351,7 +352,7 @@ public final class WriteLedger {
    *     its own, so it replaces exactly the writes up to here
    */
   public synchronized void onRestoreStarted(Map<String, Long> revisions, long unchangedSince) {
-    Generation after = new Generation(Map.copyOf(revisions), unchangedSince, book);
+    Generation after = new Generation(ImmutableMap.copyOf(revisions), unchangedSince, book);
     after.restoredOver = book.restoredOver;
     after.hasReplacedUnaudited = unaudited > 0;
     book.accounts.forEach((key, account) -> {

@@ -14,6 +14,13 @@ import io.lifeboat.cluster.architecture.canary.detection.OpensAWindow;
 import io.lifeboat.cluster.architecture.canary.detection.ReachesIntoTheEngine;
 import io.lifeboat.cluster.architecture.canary.engine.paxos.ImportsAnotherEngine;
 import io.lifeboat.cluster.architecture.canary.fact.FactThatKnowsARoom;
+import io.lifeboat.cluster.architecture.canary.runtime.HasNoFixedOrder;
+import io.lifeboat.cluster.architecture.canary.runtime.ReadsTheClock;
+import io.lifeboat.cluster.architecture.canary.runtime.RollsItsOwnDice;
+import io.lifeboat.cluster.architecture.canary.runtime.Sleeps;
+import io.lifeboat.cluster.architecture.canary.runtime.StartsAThread;
+import io.lifeboat.cluster.architecture.canary.runtime.UsesTheCommonPool;
+import io.lifeboat.cluster.architecture.canary.runtime.WaitsForAFuture;
 import io.lifeboat.cluster.architecture.canary.workload.Pong;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -69,6 +76,17 @@ final class ClusterArchitectureTest {
                 ClusterRules::oldRecordingsAreUpgradedInOnePlace,
                 Set.of(AsksForTheAge.class)),
             new Guarded(
+                "only the environment owns time",
+                EnvironmentRules::onlyEnvironmentOwnsTime,
+                Set.of(
+                    ReadsTheClock.class,
+                    StartsAThread.class,
+                    UsesTheCommonPool.class,
+                    WaitsForAFuture.class,
+                    Sleeps.class,
+                    RollsItsOwnDice.class,
+                    HasNoFixedOrder.class)),
+            new Guarded(
                 "no cycles of packages", ClusterRules::noCycles, Set.of(Ping.class, Pong.class)))
         .flatMap(guarded ->
             Stream.of(
@@ -108,7 +126,7 @@ final class ClusterArchitectureTest {
     });
   }
 
-  /** The main classes lie next to the test classes. */
+  /** The main classes lie next to the test classes, and so do those of Atomix. */
   private static JavaClasses importMainClasses() {
     try {
       Path testClasses =
@@ -118,7 +136,7 @@ final class ClusterArchitectureTest {
                   .getCodeSource()
                   .getLocation()
                   .toURI());
-      return new ClassFileImporter().importPath(testClasses.resolveSibling("classes"));
+      return new ClassFileImporter().importPath(testClasses.resolveSibling("classes/io/lifeboat"));
     } catch (URISyntaxException e) {
       throw new IllegalStateException("The class path is no path", e);
     }

@@ -103,6 +103,7 @@ final class ClusterRules {
     return new String[] {
       root,
       root + ".client",
+      root + ".environment",
       root + ".model..",
       root + ".quorum..",
       root + ".command..",

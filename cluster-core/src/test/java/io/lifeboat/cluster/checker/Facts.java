@@ -27,7 +27,7 @@ final class Facts {
   }
 
   static Fact starting(NodeId... nodes) {
-    return new Fact.ClusterStarting(List.of(nodes), 500, 100, false, 1, EngineKind.ATOMIX);
+    return new Fact.ClusterStarting(List.of(nodes), 500, 100, false, 1, EngineKind.ATOMIX, false);
   }
 
   static Fact started(NodeId node) {

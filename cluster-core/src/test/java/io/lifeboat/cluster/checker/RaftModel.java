@@ -87,7 +87,7 @@ final class RaftModel {
     }
     tell(
         new Fact.ClusterStarting(
-            List.copyOf(nodes.keySet()), 500, 100, false, seed, EngineKind.ATOMIX));
+            List.copyOf(nodes.keySet()), 500, 100, false, seed, EngineKind.ATOMIX, false));
   }
 
   List<FactRecord> told() {

@@ -819,6 +819,6 @@ class FailoverTrackerTest {
 
   private static Fact cluster(int size) {
     List<NodeId> nodes = IntStream.rangeClosed(1, size).mapToObj(NodeId::of).toList();
-    return new Fact.ClusterStarting(nodes, 500, 100, false, 1, EngineKind.ATOMIX);
+    return new Fact.ClusterStarting(nodes, 500, 100, false, 1, EngineKind.ATOMIX, false);
   }
 }

@@ -88,7 +88,8 @@ public final class SampleFacts {
     List<Fact> facts = new ArrayList<>();
     facts.addAll(
         List.of(
-            new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 42, EngineKind.ATOMIX),
+            new Fact.ClusterStarting(
+                List.of(N1, N2, N3), 500, 100, false, 42, EngineKind.ATOMIX, false),
             new Fact.NodeStarting(N1),
             new Fact.NodeStarted(N1, 0, 0),
             new Fact.NodeStartRefused(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.TimeMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -175,7 +176,14 @@ class HuntTest implements HuntListener {
       throws Exception {
     HuntSettings settings =
         new HuntSettings(
-            1, time, runs, EngineKind.ATOMIX, null, false, Set.of(SwitchName.VOTE_GUARD));
+            1,
+            time,
+            runs,
+            EngineKind.ATOMIX,
+            null,
+            false,
+            Set.of(SwitchName.VOTE_GUARD),
+            TimeMode.REAL);
     Hunt hunt = new Hunt(settings, this, runner, atOnce, () -> true, nanos::get);
     hunt.run();
     return hunt.progress();

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.BackupInfo;
@@ -56,7 +57,7 @@ class InspectionTest {
     NO_SERVICE
   }
 
-  private final FactLog log = new FactLog();
+  private final FactLog log = new FactLog(Environment.system());
   private final Set<String> alarms = new HashSet<>();
   private final List<NodeId> killed = new ArrayList<>();
   private Flaw flaw = Flaw.NONE;
@@ -67,7 +68,7 @@ class InspectionTest {
 
   @BeforeEach
   void startCluster() {
-    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1, EngineKind.ATOMIX));
+    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1, EngineKind.ATOMIX, false));
     Stream.of(N1, N2, N3).forEach(node -> add(new Fact.NodeStarting(node)));
     add(new Fact.LeaderElected(N1, 1));
   }

@@ -70,7 +70,7 @@ class OraclesTest {
 
   @BeforeEach
   void startCluster() {
-    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1, EngineKind.ATOMIX));
+    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1, EngineKind.ATOMIX, false));
     Stream.of(N1, N2, N3).forEach(node -> add(new Fact.NodeStarting(node)));
     add(new Fact.LeaderElected(N1, 1));
     add(new Fact.NodeLevels(N1, 1, N1, 10, 10, 10));

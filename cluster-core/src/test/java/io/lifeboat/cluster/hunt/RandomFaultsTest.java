@@ -8,6 +8,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.cluster.scenario.RunLimits;
@@ -84,7 +85,8 @@ class RandomFaultsTest {
             new StackTraceCollector(),
             (_, _) -> Long.MAX_VALUE,
             () -> AlarmWatch.NONE,
-            folder)
+            folder,
+            TimeMode.SIMULATED)
         .run(plan, false);
   }
 }

@@ -9,7 +9,6 @@ import io.lifeboat.cluster.engine.BehindLeaderException;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -36,8 +35,7 @@ class LeadershipTransfersTest {
                 CompletableFuture.failedFuture(
                     new BehindLeaderException(
                         Phrase.verbatim("attempt " + asked.incrementAndGet()))),
-            () -> asked.get() < 2,
-            System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+            () -> asked.get() < 2);
     assertThat(result).isCompletedExceptionally();
     assertThat(asked).hasValue(2);
   }

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.fault.Faults;
@@ -21,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class FaultLifecycleTest {
   private static final CommandId C1 = new CommandId("c1");
 
-  private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1);
+  private final SerialExecutor thread = Environment.system().newExecutor("thread");
   private final List<Fact> facts = new CopyOnWriteArrayList<>();
   private DataDirectory data;
   private FaultLifecycle faults;
@@ -44,7 +45,7 @@ class FaultLifecycleTest {
                 ClusterConfig.defaults(1),
                 new Sink(),
                 data,
-                TcpEndpoints.open(List.of()),
+                TcpEndpoints.open(Environment.system(), List.of()),
                 new ClusterNetwork(
                     Map.of(), thread, new RaftMessageClassifier(), () -> 0, 1_000, 1),
                 thread));

@@ -8,6 +8,8 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.Link;
@@ -22,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +35,7 @@ class LinkFaultsTest {
   private static final NodeId N2 = NodeId.of(2);
   private static final NodeId N3 = NodeId.of(3);
 
-  private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1);
+  private final SerialExecutor thread = Environment.system().newExecutor("thread");
   private DataDirectory data;
   private ClusterNetwork network;
   private FaultLifecycle faults;
@@ -56,7 +57,7 @@ class LinkFaultsTest {
             ClusterConfig.defaults(1),
             new Nowhere(),
             data,
-            TcpEndpoints.open(List.of()),
+            TcpEndpoints.open(Environment.system(), List.of()),
             network,
             thread);
     context.addNode(N1);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageKind;
@@ -14,8 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +29,7 @@ class FaultyMessagingTest {
   private static final String TYPE = "greeting";
   private static final long LIMIT_MS = 20_000;
 
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final SerialExecutor timer = Environment.system().newExecutor("timer");
   private TcpEndpoints tcp;
   private ClusterNetwork network;
   private FaultyMessaging one;
@@ -37,7 +37,7 @@ class FaultyMessagingTest {
 
   @BeforeEach
   void open() throws IOException {
-    tcp = TcpEndpoints.open(List.of(N1, N2));
+    tcp = TcpEndpoints.open(Environment.system(), List.of(N1, N2));
     network =
         new ClusterNetwork(
             tcp.addresses(),

@@ -3,6 +3,8 @@ package io.lifeboat.cluster.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
@@ -16,8 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -31,7 +31,7 @@ class LinkQueueTest {
   private static final Set<Link> LINK = Set.of(new Link(N1, N2));
   private static final Duration SOON = Duration.ofSeconds(5);
 
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final SerialExecutor timer = Environment.system().newExecutor("timer");
   private final LinkQueue lane = new LinkQueue(20_261_123, timer);
   private final List<Integer> arrived = new CopyOnWriteArrayList<>();
   private int sent;

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.security.Credentials;
@@ -33,8 +34,8 @@ class ProtectedEndpointTest {
   /** Encoding a large request takes so long that the refusal arrives before it is written. */
   @Test
   void requestNamesRefusalThatOvertakesIt() throws Exception {
-    TcpEndpoint plain = TcpEndpoint.open();
-    TcpEndpoint guarded = TcpEndpoint.open();
+    TcpEndpoint plain = TcpEndpoint.open(Environment.system());
+    TcpEndpoint guarded = TcpEndpoint.open(Environment.system());
     try {
       guarded.setProtection(protection());
       byte[] large = new byte[6_000_000];
@@ -57,8 +58,8 @@ class ProtectedEndpointTest {
 
   @Test
   void messagesOfAnySizeArriveIntactAndInOrder() throws Exception {
-    TcpEndpoint one = TcpEndpoint.open();
-    TcpEndpoint other = TcpEndpoint.open();
+    TcpEndpoint one = TcpEndpoint.open(Environment.system());
+    TcpEndpoint other = TcpEndpoint.open(Environment.system());
     try {
       TlsProtection protection = protection();
       one.setProtection(protection);

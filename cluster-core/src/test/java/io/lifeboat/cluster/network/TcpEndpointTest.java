@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.atomix.cluster.messaging.MessagingException;
 import io.atomix.utils.net.Address;
+import io.lifeboat.cluster.environment.Environment;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -37,8 +38,8 @@ class TcpEndpointTest {
 
   @BeforeEach
   void open() throws IOException {
-    one = TcpEndpoint.open();
-    two = TcpEndpoint.open();
+    one = TcpEndpoint.open(Environment.system());
+    two = TcpEndpoint.open(Environment.system());
   }
 
   @AfterEach
@@ -162,7 +163,7 @@ class TcpEndpointTest {
   /** Waking a thread for each request was what the engine's own service spent its time on. */
   @Test
   void typicalTimeoutDoesNotWakeWatchdogThread() {
-    PendingRequests pending = new PendingRequests();
+    PendingRequests pending = new PendingRequests(Environment.system());
     assertThat(pending.add(1, call(), 1_000)).isFalse();
     assertThat(pending.add(2, call(), 1_000)).isFalse();
 

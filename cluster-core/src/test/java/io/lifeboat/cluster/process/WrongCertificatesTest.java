@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.atomix.cluster.messaging.MessagingException;
 import io.atomix.utils.net.Address;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
@@ -120,7 +121,7 @@ class WrongCertificatesTest {
             new NetworkMap(Set.of(), Set.of(), Set.of(), Set.of()),
             new Credentials(OF_NODE, Map.of(), 0)));
     port = ((FromNode.Opened) fromNode.take()).port();
-    TcpEndpoints plain = TcpEndpoints.open(PEER, Binding.LOOPBACK);
+    TcpEndpoints plain = TcpEndpoints.open(Environment.system(), PEER, Binding.LOOPBACK);
     try {
       assertThat(request(plain))
           .as("before any further message")
@@ -169,7 +170,7 @@ class WrongCertificatesTest {
             suspect,
             EARLY.fingerprint(),
             suspect);
-    TcpEndpoints peer = TcpEndpoints.open(PEER, Binding.LOOPBACK);
+    TcpEndpoints peer = TcpEndpoints.open(Environment.system(), PEER, Binding.LOOPBACK);
     try {
       peer.setProtection(
           PEER,

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.environment.Environment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -14,7 +15,7 @@ class ClusterThreadsTest {
   /** Longer than a test may take, so that a thread that waits for itself fails it. */
   private static final long LIMIT_MS = TimeUnit.HOURS.toMillis(1);
 
-  private final ClusterThreads threads = new ClusterThreads();
+  private final ClusterThreads threads = new ClusterThreads(Environment.system());
 
   @Test
   void stopReturnsAfterAllThreadsHaveEnded() throws Exception {

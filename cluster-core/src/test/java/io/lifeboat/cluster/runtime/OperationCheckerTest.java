@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.JudgementLimit;
@@ -42,7 +43,7 @@ class OperationCheckerTest {
 
   @Test
   void overflowMakesVerdictNotKnown() {
-    try (OperationChecker checker = new OperationChecker(facts, recorder)) {
+    try (OperationChecker checker = new OperationChecker(Environment.system(), facts, recorder)) {
       reportOneOperation(checker);
       blocked.join();
       for (int i = 0; i < 100; i++) {

@@ -8,6 +8,8 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
@@ -21,8 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ class WriteAuditorTest {
   private static final WorkloadSettings WRITES =
       WorkloadSettings.DEFAULT.withOperationsPerSecond(1_000).withWritePercent(100);
 
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final SerialExecutor timer = Environment.system().newExecutor("timer");
   private final List<CompletableFuture<OperationResult>> underWay = new CopyOnWriteArrayList<>();
   private final OutsideWrites outside = new OutsideWrites();
   private final AtomicLong skippedMicros = new AtomicLong();

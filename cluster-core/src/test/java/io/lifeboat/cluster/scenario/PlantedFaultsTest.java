@@ -14,6 +14,7 @@ import io.lifeboat.cluster.checker.linearizability.LinearizabilityFacts;
 import io.lifeboat.cluster.checker.linearizability.LinearizabilityResult;
 import io.lifeboat.cluster.checker.linearizability.StartingValue;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.BreakerState;
@@ -122,7 +123,7 @@ class PlantedFaultsTest {
         safety(
             SafetyProperty.ONE_DECREE_PER_SLOT,
             "a slot has two decrees",
-            new Fact.ClusterStarting(List.of(N1, N2), 500, 100, false, 1, EngineKind.PAXOS),
+            new Fact.ClusterStarting(List.of(N1, N2), 500, 100, false, 1, EngineKind.PAXOS, false),
             new Fact.LogBlock(N1, 1, 16, 0, "a"),
             new Fact.LogBlock(N2, 1, 16, 0, "b")),
         safety(
@@ -147,7 +148,7 @@ class PlantedFaultsTest {
 
   private static Stream<Planted> digestFaults() {
     Fact starting =
-        new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1, EngineKind.ATOMIX);
+        new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1, EngineKind.ATOMIX, false);
     return Stream.of(
         digests(
             "an entry is applied differently",
@@ -381,7 +382,7 @@ class PlantedFaultsTest {
 
   private static RunEvidence run(
       @Nullable WriteAudit audit, Fact.@Nullable OperationsJudged judged, List<Fact> facts) {
-    RunState state = new RunState(new Random(1));
+    RunState state = new RunState(Environment.system(), new Random(1));
     for (int i = 0; i < facts.size(); i++) {
       state.onFact(
           new FactRecord(i + 1L, (i + 1) * 1_000L, FactRecord.CONDUCTOR, null, facts.get(i)));

@@ -69,7 +69,8 @@ class ScriptedCluster implements AuditedCluster {
             config.heartbeatMs(),
             config.flushOnCommit(),
             config.seed(),
-            EngineKind.ATOMIX));
+            EngineKind.ATOMIX,
+            false));
     config.nodes().forEach(this::up);
     elect();
     afterStart.run();

@@ -30,7 +30,7 @@ class TargetResolverTest {
 
   @BeforeEach
   void startFiveLedByN1() {
-    tell(new Fact.ClusterStarting(ALL, 500, 100, false, 1, EngineKind.ATOMIX));
+    tell(new Fact.ClusterStarting(ALL, 500, 100, false, 1, EngineKind.ATOMIX, false));
     ALL.forEach(node -> tell(new Fact.NodeStarted(node, 0, 0)));
     tell(new Fact.LeaderElected(N1, 1));
     tell(new Fact.LeaderReady(N1, 1, 1));

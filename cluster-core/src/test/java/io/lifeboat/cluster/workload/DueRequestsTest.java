@@ -7,6 +7,8 @@ import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
@@ -14,7 +16,6 @@ import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +27,7 @@ class DueRequestsTest {
   private static final OperationResult OK = new OperationResult.Ok(null, NodeId.of(1), 1);
   private static final OperationResult TIMEOUT = new OperationResult.NotKnown(Phrase.EMPTY);
 
-  private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+  private final SerialExecutor timer = Environment.system().newExecutor("timer");
   private final CompletableFuture<OperationResult> answer = new CompletableFuture<>();
   private final Machine machine = new Machine();
   private final Gateway gateway =

@@ -7,6 +7,8 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.degradation.Decisions;
 import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.degradation.gateway.Gateway;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.ClassFigures;
@@ -31,6 +33,7 @@ class WorkloadGeneratorTest {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+  private final SerialExecutor gatewayTimer = Environment.system().newExecutor("gateway");
   private final List<ClassFigures> figures = new CopyOnWriteArrayList<>();
   private final FactSink nowhere =
       new FactSink() {
@@ -51,7 +54,7 @@ class WorkloadGeneratorTest {
           (operation, limitMs) -> new CompletableFuture<>(),
           read -> new CompletableFuture<>(),
           nowhere,
-          timer,
+          gatewayTimer,
           5_000,
           250);
   private final WorkloadGenerator load =
@@ -68,6 +71,7 @@ class WorkloadGeneratorTest {
   @AfterEach
   void stop() {
     timer.shutdownNow();
+    gatewayTimer.shutdownNow();
   }
 
   @Test

@@ -38,7 +38,7 @@ public final class Versions {
   }
 
   public static String atomix() {
-    return read("/META-INF/maven/io.atomix/atomix/pom.properties", "version");
+    return read("/META-INF/maven/io.atomix/atomix-raft/pom.properties", "version");
   }
 
   private static String read(String resource, String key) {

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.concurrent.ChangeSignal;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.scenario.ClusterPicture;
@@ -23,7 +24,6 @@ import java.util.Random;
 import java.util.SequencedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,14 +38,17 @@ final class ObservedCluster {
   private static final int MAX_COMPLETIONS = 256;
 
   private final ConsoleStore store;
-  private final ChangeSignal progress = new ChangeSignal();
+  private final ChangeSignal progress;
+  private final Environment environment;
   private final ClusterPicture picture = new ClusterPicture();
   private final SequencedMap<CommandId, Completion> completions = new LinkedHashMap<>();
   private long changes;
 
   private record Completion(long sequence, Outcome outcome) {}
 
-  ObservedCluster(ConsoleStore store) {
+  ObservedCluster(Environment environment, ConsoleStore store) {
+    this.environment = environment;
+    this.progress = new ChangeSignal(environment);
     this.store = store;
   }
 
@@ -80,7 +83,7 @@ final class ObservedCluster {
 
   /** Waits for a leader if a role needs one, as a scenario does. */
   StepOrder resolve(StepAction action) {
-    progress.await(() -> isReady(action), FACT_LIMIT);
+    progress.awaitQuietly(() -> isReady(action), FACT_LIMIT);
     synchronized (this) {
       return StepOrder.of(action, resolver()::resolve);
     }
@@ -100,11 +103,12 @@ final class ObservedCluster {
   List<Outcome> awaitOutcomes(List<Submission> submissions) {
     Outcome late = new Outcome.Info(Explanation.NO_ANSWER_IN_SECONDS.of(OUTCOME_SECONDS));
     CompletableFuture<Outcome> timeout =
-        new CompletableFuture<Outcome>().completeOnTimeout(late, OUTCOME_SECONDS, TimeUnit.SECONDS);
+        environment.completeOnTimeout(
+            new CompletableFuture<>(), late, Duration.ofSeconds(OUTCOME_SECONDS));
     List<Outcome> outcomes = new ArrayList<>();
     for (Submission each : submissions) {
       Outcome outcome =
-          each.outcome().toCompletableFuture().applyToEither(timeout, it -> it).join();
+          environment.join(each.outcome().toCompletableFuture().applyToEither(timeout, it -> it));
       outcomes.add(
           outcome.equals(late) || isHeldBack(outcome) ? outcome : awaitFact(each.id(), outcome));
     }
@@ -119,7 +123,7 @@ final class ObservedCluster {
   }
 
   private Outcome awaitFact(CommandId id, Outcome returned) {
-    progress.await(() -> completionOf(id) != null, FACT_LIMIT);
+    progress.awaitQuietly(() -> completionOf(id) != null, FACT_LIMIT);
     Completion seen = completionOf(id);
     if (seen == null) {
       return state().ledger().hidden() ? new Outcome.Info(Explanation.NO_ANSWER.of()) : returned;

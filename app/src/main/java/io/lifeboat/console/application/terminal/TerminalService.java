@@ -64,7 +64,7 @@ public final class TerminalService {
         store.latest().ledger().hidden()
             ? CommandService.ofTrainee(cluster, store::latest)
             : new CommandService(cluster, store::latest);
-    observed = new ObservedCluster(store);
+    observed = new ObservedCluster(cluster.environment(), store);
     cluster.subscribe(observed::accept);
   }
 

@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.drill;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.MessageKey;
@@ -23,6 +24,7 @@ import io.lifeboat.console.cli.common.ExitCode;
 import io.lifeboat.console.cli.common.InterruptHandler;
 import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.ProgressLine;
+import io.lifeboat.console.cli.common.TimeOption;
 import io.lifeboat.console.cli.common.UserErrorException;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +53,9 @@ final class RehearseCommand extends BaseCommand {
   @Option(names = "--processes", arity = "0", description = "${deployment.option-processes}")
   private boolean processes;
 
+  @Option(names = "--time", paramLabel = "KIND", description = "${cli.option-time-or-simulated}")
+  private @Nullable TimeMode askedTime;
+
   @Option(names = "--verbose", arity = "0", description = "${cli.option-verbose}")
   private boolean verbose;
 
@@ -68,10 +73,12 @@ final class RehearseCommand extends BaseCommand {
         new DrillEngineOption().find(drillArgument, seed, new FileChecker(terminal, messages));
     Optional<List<CureStep>> cure = CureParser.parse(drillArgument, drill);
     ClusterConfig config = DrillFinder.beginning(drill, seed, processes, language, null).cluster();
+    TimeMode time =
+        TimeOption.orSimulated(askedTime, config.engine(), config.hosting().placement());
     Rehearsal rehearsal =
         new Rehearsal(
             drill,
-            config,
+            config.withTime(time),
             context.clusters(),
             ms ->
                 progress.update(
@@ -91,6 +98,9 @@ final class RehearseCommand extends BaseCommand {
                 PlainLine.of(drill.title().in(messages.language())),
                 drill.id(),
                 String.valueOf(seed)));
+    if (time == TimeMode.SIMULATED) {
+      terminal.out().println(messages.get(CliMsg.TIME_SIMULATED));
+    }
     if (drill.isDrawn()) {
       terminal.out().println(messages.get(RehearsalMsg.DRAWN));
     }

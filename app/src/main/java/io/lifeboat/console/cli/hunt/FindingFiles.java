@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.hunt;
 
 import io.lifeboat.cluster.hunt.Finding;
 import io.lifeboat.cluster.hunt.Symptom;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
@@ -33,12 +34,14 @@ final class FindingFiles {
 
   private final Path folder;
   private final Messages messages;
+  private final TimeMode time;
   private final Map<Long, String> names = new HashMap<>();
 
   /**
    * @param folder is created with the first finding
    */
-  FindingFiles(Path folder, Messages messages) {
+  FindingFiles(Path folder, Messages messages, TimeMode time) {
+    this.time = time;
     this.folder = folder;
     this.messages = messages;
   }
@@ -74,7 +77,7 @@ final class FindingFiles {
         messages.get(
             HuntMsg.RUN_IT,
             ShellQuoter.quote(folder.resolve(name + SCENARIO).toString()),
-            String.valueOf(finding.plan().seed())),
+            finding.plan().seed() + (time == TimeMode.SIMULATED ? " --time simulated" : "")),
         messages.get(
             HuntMsg.OPEN_IT,
             ShellQuoter.quote(folder.resolve(name + Recordings.SUFFIX).toString())));

@@ -6,7 +6,9 @@ import io.lifeboat.cluster.hunt.Hunt;
 import io.lifeboat.cluster.hunt.HuntSettings;
 import io.lifeboat.cluster.hunt.StackTraceCollector;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.command.AnnouncedLoss;
 import io.lifeboat.console.application.scenario.ConsoleAlarmWatch;
@@ -20,6 +22,7 @@ import io.lifeboat.console.cli.common.InterruptHandler;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.ReportFile;
+import io.lifeboat.console.cli.common.TimeOption;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.WriteProbe;
 import java.io.IOException;
@@ -81,6 +84,9 @@ public final class HuntCommand extends BaseCommand {
       hideParamSyntax = true)
   private List<String> guardsOff = new ArrayList<>();
 
+  @Option(names = "--time", paramLabel = "KIND", description = "${cli.option-time-or-simulated}")
+  private @Nullable TimeMode timeMode;
+
   @Option(names = "--out", paramLabel = "DIR", description = "${hunt.option-out}")
   private @Nullable String out;
 
@@ -106,10 +112,22 @@ public final class HuntCommand extends BaseCommand {
             ? null
             : Duration.ofMinutes(minutes == null ? DEFAULT_MINUTES : minutes);
     HuntSettings settings =
-        new HuntSettings(seed, time, runs, engine(), nodes, processes, disabledGuards());
+        new HuntSettings(
+            seed,
+            time,
+            runs,
+            engine(),
+            nodes,
+            processes,
+            disabledGuards(),
+            TimeOption.orSimulated(
+                timeMode, engine(), processes ? Placement.PROCESSES : Placement.THREADS));
     EngineOptions.requireAvailable(ClusterConfig.defaults(seed).withEngine(settings.engine()));
     Path folder = folder();
     terminal.out().println(headline(settings));
+    if (settings.timeMode() == TimeMode.SIMULATED) {
+      terminal.out().println(messages.get(HuntMsg.SIMULATED));
+    }
     terminal.out().flush();
     try {
       return InterruptHandler.runInterruptibly(() -> hunt(settings, folder));
@@ -121,7 +139,8 @@ public final class HuntCommand extends BaseCommand {
 
   private int hunt(HuntSettings settings, Path folder)
       throws InterruptedException, UserErrorException {
-    HuntOutput output = new HuntOutput(terminal.out(), messages, folder, verbose);
+    HuntOutput output =
+        new HuntOutput(terminal.out(), messages, folder, settings.timeMode(), verbose);
     StackTraceCollector traces = new StackTraceCollector();
     try (ScratchFolder scratch = new ScratchFolder(Files.createTempDirectory("lifeboat-hunt-"));
         StackTraceInterceptor _ = new StackTraceInterceptor(traces, verbose)) {

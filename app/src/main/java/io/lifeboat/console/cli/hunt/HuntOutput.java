@@ -3,6 +3,7 @@ package io.lifeboat.console.cli.hunt;
 import io.lifeboat.cluster.hunt.Finding;
 import io.lifeboat.cluster.hunt.HuntListener;
 import io.lifeboat.cluster.hunt.HuntProgress;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.ProgressLine;
@@ -32,13 +33,13 @@ final class HuntOutput implements HuntListener {
   private long printedMs;
   private int repeatsKept;
 
-  HuntOutput(PrintWriter out, Messages messages, Path folder, boolean verbose) {
+  HuntOutput(PrintWriter out, Messages messages, Path folder, TimeMode time, boolean verbose) {
     this.out = out;
     this.messages = messages;
     this.verbose = verbose;
     this.folder = folder;
-    this.findings = new FindingFiles(folder, messages);
-    this.repeats = new FindingFiles(folder.resolve("repeats"), messages);
+    this.findings = new FindingFiles(folder, messages, time);
+    this.repeats = new FindingFiles(folder.resolve("repeats"), messages, time);
     this.line = new ProgressLine(out);
   }
 

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.PolicySource;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ComparedRun;
@@ -23,6 +24,7 @@ import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.InterruptHandler;
 import io.lifeboat.console.cli.common.OptionValues;
 import io.lifeboat.console.cli.common.ReportFile;
+import io.lifeboat.console.cli.common.TimeOption;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.policy.PolicyCheck;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
@@ -79,9 +81,15 @@ public final class CompareCommand extends BaseCommand {
   @Option(names = "--seed", paramLabel = "N", description = "${cli.option-run-seed}")
   private long seed = anySeed();
 
+  @Option(names = "--time", paramLabel = "KIND", description = "${cli.option-time}")
+  private TimeMode time = TimeMode.REAL;
+
   public CompareCommand(CommandContext context) {
     super(context);
-    this.comparison = new Comparison(ScenarioRunners.create(context.clusters(), context.limits()));
+    this.comparison =
+        new Comparison(
+            ScenarioRunners.create(
+                config -> context.clusters().apply(config.withTime(time)), context.limits()));
   }
 
   @Override
@@ -92,6 +100,10 @@ public final class CompareCommand extends BaseCommand {
             ScenarioFinder.find(scenarioArgument),
             written -> ScenarioFinder.apply(written, hosting, null, null, null));
     List<Variant> variants = variants(scenario);
+    for (Variant variant : variants) {
+      TimeOption.require(
+          time, variant.of(scenario).engine(), scenario.hosting().placement(), false);
+    }
     ClusterConfig config =
         policy == null
             ? ToleranceOptions.comparisonConfig(scenario, seed)

@@ -45,6 +45,9 @@ record ComparisonTable(PrintWriter out, Messages messages) {
       out.println(messages.get(CliMsg.COMPARE_POLICY, policy));
     }
     out.println(messages.get(CliMsg.COMPARE_LEGEND, String.valueOf(report.seed())));
+    if (report.runs().stream().anyMatch(run -> run.report().isSimulated())) {
+      out.println(messages.get(CliMsg.TIME_SIMULATED));
+    }
     for (ComparedRun run : report.runs()) {
       String obstacle = run.report().obstacle();
       if (obstacle != null) {

@@ -32,6 +32,9 @@ record DistributionTable(PrintWriter out, Messages messages) {
     rows.add(row(CliMsg.SPREAD_NOT_KNOWN, report.notKnownOperations()));
     Columns.formatTable(rows).forEach(out::println);
     out.println(messages.get(CliMsg.SPREAD_LEGEND));
+    if (report.runs().getFirst().isSimulated()) {
+      out.println(messages.get(CliMsg.TIME_SIMULATED));
+    }
   }
 
   private List<String> row(CliMsg name, Spread spread) {

@@ -2,6 +2,7 @@ package io.lifeboat.console.cli.run;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Scenario;
@@ -25,6 +26,7 @@ import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.ReportFile;
+import io.lifeboat.console.cli.common.TimeOption;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.common.WriteProbe;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
@@ -76,6 +78,9 @@ public final class RunCommand extends BaseCommand {
   @Option(names = "--seed", paramLabel = "N", description = "${cli.option-run-seed}")
   private long seed = anySeed();
 
+  @Option(names = "--time", paramLabel = "KIND", description = "${cli.option-time}")
+  private TimeMode time = TimeMode.REAL;
+
   @Option(names = "--repeat", paramLabel = "N", description = "${cli.option-repeat}")
   @Range(min = 1, max = MAX_REPEAT)
   private int times = 1;
@@ -94,7 +99,9 @@ public final class RunCommand extends BaseCommand {
 
   public RunCommand(CommandContext context) {
     super(context);
-    this.runner = ScenarioRunners.create(context.clusters(), context.limits());
+    this.runner =
+        ScenarioRunners.create(
+            config -> context.clusters().apply(config.withTime(time)), context.limits());
   }
 
   @Override
@@ -112,12 +119,15 @@ public final class RunCommand extends BaseCommand {
     if (quiet && verbose) {
       throw new UserErrorException(CliMsg.MISTAKE_ONE_INPUT, "--quiet, --verbose");
     }
+
     Logging.applyVerbosity(verbose);
     EngineKind askedEngine = engine.asked();
     FileChecker.Options options =
-        written ->
-            ScenarioFinder.apply(written, hosting, data, askedEngine, tolerance)
-                .withFlushOnCommit(flush.flushes(data != null, written.flushOnCommit()));
+        written -> {
+          Scenario applied = ScenarioFinder.apply(written, hosting, data, askedEngine, tolerance);
+          TimeOption.require(time, applied.engine(), applied.hosting().placement(), data != null);
+          return applied.withFlushOnCommit(flush.flushes(data != null, written.flushOnCommit()));
+        };
     WrittenFile file = ScenarioFinder.find(scenarioArgument);
     FileChecker checker = new FileChecker(terminal, messages);
     if (check) {
@@ -207,6 +217,9 @@ public final class RunCommand extends BaseCommand {
                 ? String.valueOf(seed)
                 : messages.get(
                     CliMsg.RUN_SEEDS, String.valueOf(seed), String.valueOf(seed + times - 1))));
+    if (time == TimeMode.SIMULATED) {
+      console.println(messages.get(CliMsg.TIME_SIMULATED));
+    }
     console.println();
   }
 }

@@ -46,7 +46,10 @@ record RunTable(PrintWriter out, Messages messages) {
     printChecks(report);
     out.println();
     out.println(
-        messages.get(CliMsg.VERDICT_LINE, label(report.verdict()), String.valueOf(report.seed())));
+        messages.get(
+            report.isSimulated() ? CliMsg.VERDICT_LINE_SIMULATED : CliMsg.VERDICT_LINE,
+            label(report.verdict()),
+            String.valueOf(report.seed())));
     out.flush();
   }
 

@@ -21,7 +21,7 @@ class AnnouncedLossTest {
     List<FactRecord> facts = new ArrayList<>();
     Stream.of(
             new Fact.ClusterStarting(
-                List.of(leader, behind, NodeId.of(3)), 300, 60, false, 1, EngineKind.ATOMIX),
+                List.of(leader, behind, NodeId.of(3)), 300, 60, false, 1, EngineKind.ATOMIX, false),
             new Fact.NodeStarted(leader, 0, 0),
             new Fact.NodeStarted(behind, 0, 0),
             new Fact.LogShape(leader, 1, 20, 0, runs),

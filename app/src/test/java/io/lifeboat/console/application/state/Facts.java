@@ -48,7 +48,7 @@ public final class Facts {
   public static Facts starting(int nodes, EngineKind engine) {
     Facts facts = new Facts();
     List<NodeId> ids = IntStream.rangeClosed(1, nodes).mapToObj(NodeId::of).toList();
-    facts.add(new Fact.ClusterStarting(ids, 500, 100, false, 42, engine));
+    facts.add(new Fact.ClusterStarting(ids, 500, 100, false, 42, engine, false));
     for (NodeId id : ids) {
       facts.add(new Fact.NodeStarting(id));
       facts.add(new Fact.RoleChanged(id, Role.FOLLOWER, 0));

@@ -67,7 +67,8 @@ class FrameRatePolicyTest {
   void drawsRarelyUntilFirstNodeStarts() {
     Facts waiting = new Facts();
     waiting.add(
-        new Fact.ClusterStarting(List.of(NodeId.of(1)), 500, 100, false, 42, EngineKind.ATOMIX));
+        new Fact.ClusterStarting(
+            List.of(NodeId.of(1)), 500, 100, false, 42, EngineKind.ATOMIX, false));
     waiting.add(new Fact.NodeStarting(NodeId.of(1)));
 
     assertThat(drawn(waiting.state(), 3)).isEqualTo(6);

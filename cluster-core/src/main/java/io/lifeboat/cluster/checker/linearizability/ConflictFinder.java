@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.checker.linearizability;
 
 import io.lifeboat.cluster.checker.linearizability.SearchBudget.ExceededException;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.ClientOperation;
 import java.time.Duration;
@@ -23,7 +24,7 @@ final class ConflictFinder {
 
   private final String key;
   private final StartingValue startingValue;
-  private final long deadlineNanos = System.nanoTime() + MAX_NANOS;
+  private final long deadlineNanos = Environment.current().nanoTime() + MAX_NANOS;
 
   ConflictFinder(String key, StartingValue startingValue) {
     this.key = key;
@@ -93,9 +94,10 @@ final class ConflictFinder {
   private List<ClientOperation> shrink(List<ClientOperation> history) {
     List<ClientOperation> smallest = history;
     int group = Math.max(1, history.size() / 2);
-    while (System.nanoTime() - deadlineNanos < 0) {
+    while (Environment.current().nanoTime() - deadlineNanos < 0) {
       int before = smallest.size();
-      for (int from = 0; from < smallest.size() && System.nanoTime() - deadlineNanos < 0; ) {
+      for (int from = 0;
+          from < smallest.size() && Environment.current().nanoTime() - deadlineNanos < 0; ) {
         int to = Math.min(smallest.size(), from + group);
         List<ClientOperation> rest = new ArrayList<>(smallest.subList(0, from));
         rest.addAll(smallest.subList(to, smallest.size()));
@@ -119,7 +121,7 @@ final class ConflictFinder {
       return ConfigurationSearch.firstUnexplained(
           history,
           startingValue,
-          new SearchBudget(MAX_CONFIGURATIONS, deadlineNanos, System::nanoTime));
+          new SearchBudget(MAX_CONFIGURATIONS, deadlineNanos, Environment.current()::nanoTime));
     } catch (ExceededException e) {
       return null; // The rest is not known to be broken, so this group of operations stays.
     }

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.checker.linearizability;
 
 import io.lifeboat.cluster.checker.linearizability.ReachedLimit.Bound;
 import io.lifeboat.cluster.checker.linearizability.SearchBudget.ExceededException;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.ClientOperation;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,9 @@ final class KeyMonitor {
   private void check(List<ClientOperation> segment, int mostRecent) {
     SearchBudget budget =
         new SearchBudget(
-            limits.configurations(), System.nanoTime() + limits.time().toNanos(), System::nanoTime);
+            limits.configurations(),
+            Environment.current().nanoTime() + limits.time().toNanos(),
+            Environment.current()::nanoTime);
     try {
       List<ClientOperation> broken = checker.checkSegment(segment, budget);
       recent.addAll(segment);

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.checker.linearizability;
 
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.linearizability.SearchBudget.ExceededException;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.ClientOperation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,11 +24,12 @@ public final class LinearizabilityChecker {
     for (ClientOperation operation : history) {
       keys.computeIfAbsent(operation.key(), key -> new ArrayList<>()).add(operation);
     }
-    long deadline = System.nanoTime() + limits.time().toNanos();
+    long deadline = Environment.current().nanoTime() + limits.time().toNanos();
     ReachedLimit reached = null;
     for (Map.Entry<String, List<ClientOperation>> key : keys.entrySet()) {
       List<ClientOperation> operations = KeyHistory.of(key.getValue());
-      SearchBudget budget = new SearchBudget(limits.configurations(), deadline, System::nanoTime);
+      SearchBudget budget =
+          new SearchBudget(limits.configurations(), deadline, Environment.current()::nanoTime);
       try {
         List<ClientOperation> broken = KeyChecker.checkHistory(operations, startingValue, budget);
         if (broken != null) {

@@ -5,7 +5,7 @@ import io.lifeboat.cluster.checker.linearizability.ReachedLimit.Bound;
 import io.lifeboat.cluster.model.ClientOperation;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +30,7 @@ public final class LinearizabilityMonitor {
   private final CheckLimits limits;
   private final StartingValue startingValue;
   private final Map<String, KeyMonitor> keys = new HashMap<>();
-  private final Set<KeyMonitor> changed = new HashSet<>();
+  private final Set<KeyMonitor> changed = new LinkedHashSet<>();
   private long operations;
   private @Nullable HistoryConflict conflict;
   private @Nullable ReachedLimit limit;
@@ -67,7 +67,7 @@ public final class LinearizabilityMonitor {
     }
     int recent =
         Math.clamp(RECENT_OF_ALL_KEYS / Math.max(1, keys.size()), FEWEST_RECENT, MAX_RECENT);
-    for (KeyMonitor key : Set.copyOf(changed)) {
+    for (KeyMonitor key : List.copyOf(changed)) {
       key.check(completeUntilMicros, recent);
       conflict = conflict == null ? key.conflict() : conflict;
       limit = limit == null ? key.limit() : limit;

@@ -2,6 +2,7 @@ package io.lifeboat.cluster.degradation.control;
 
 import io.lifeboat.cluster.degradation.QueuePeak;
 import io.lifeboat.cluster.degradation.gateway.Gateway;
+import io.lifeboat.cluster.environment.Resources;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeReport;
@@ -9,9 +10,6 @@ import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.quorum.Topology;
-import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -97,13 +95,9 @@ public final class HealthGauge {
     }
     if (now - diskLookedMicros >= DISK_EVERY_MICROS) {
       diskLookedMicros = now;
-      try {
-        FileStore store = Files.getFileStore(context.data.root());
-        long total = store.getTotalSpace();
-        diskFree = total <= 0 ? 1 : (double) store.getUsableSpace() / total;
-      } catch (IOException e) {
-        LOG.warn("How full the disk is cannot be told", e);
-      }
+      Resources resources = context.environment.resources();
+      long total = resources.totalBytes(context.data.root());
+      diskFree = total <= 0 ? 1 : (double) resources.freeBytes(context.data.root()) / total;
     }
   }
 

@@ -8,17 +8,18 @@ import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
+import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +50,16 @@ public final class PolicyHost implements AutoCloseable {
 
   private static final int WAITING = 16;
 
+  /** How long a policy takes to load in simulated time. */
+  private static final Duration LUA_LOAD = Duration.ofMillis(20);
+
+  private static final Duration PYTHON_LOAD = Duration.ofSeconds(2);
+
   private final Supplier<PolicyEngine> engines;
   private final LongSupplier millis;
-  private final ThreadPoolExecutor thread = newSingleThreadExecutor("policy");
-  private final ThreadPoolExecutor loader = newSingleThreadExecutor("policy-load");
-
+  private final Environment environment;
+  private final SerialExecutor thread;
+  private final SerialExecutor loader;
   private volatile boolean closed;
   private volatile @Nullable Policy policy;
   private @Nullable CompletableFuture<Evaluation> asking;
@@ -103,20 +109,13 @@ public final class PolicyHost implements AutoCloseable {
    * @param engines created with the first policy
    * @param millis a monotonic clock, in milliseconds
    */
-  public PolicyHost(Supplier<PolicyEngine> engines, LongSupplier millis) {
+  public PolicyHost(Environment environment, Supplier<PolicyEngine> engines, LongSupplier millis) {
+    this.environment = environment;
+    this.thread = environment.newExecutor("policy");
+    this.loader = environment.newExecutor("policy-load");
     this.engines = engines;
     this.millis = millis;
     this.lastTickMillis = millis.getAsLong();
-  }
-
-  private static ThreadPoolExecutor newSingleThreadExecutor(String name) {
-    return new ThreadPoolExecutor(
-        1,
-        1,
-        0,
-        TimeUnit.MILLISECONDS,
-        new LinkedBlockingQueue<>(WAITING),
-        Thread.ofPlatform().name(name).daemon(true).factory());
   }
 
   /**
@@ -126,7 +125,7 @@ public final class PolicyHost implements AutoCloseable {
    */
   CompletableFuture<Policy> load(PolicySource source) {
     try {
-      return CompletableFuture.supplyAsync(() -> checkAndLoad(source), loader);
+      return CompletableFuture.supplyAsync(() -> checkAndLoad(source), loader.boundedTo(WAITING));
     } catch (RejectedExecutionException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -134,6 +133,7 @@ public final class PolicyHost implements AutoCloseable {
 
   private Policy checkAndLoad(PolicySource source) {
     requireOpen();
+    environment.spend(source.language() == PolicyLanguage.PYTHON ? PYTHON_LOAD : LUA_LOAD);
     PolicyEngine engine = engines.get();
     List<PolicyFault> faults = engine.check(source);
     Policy loaded;
@@ -190,10 +190,10 @@ public final class PolicyHost implements AutoCloseable {
    */
   private void dispose(Policy over) {
     try {
-      thread.execute(over::close);
+      thread.boundedTo(WAITING).execute(over::close);
     } catch (RejectedExecutionException e) {
       LOG.debug("{} is closed out of turn", over.source().name(), e);
-      Thread.ofPlatform().name("policy-end").daemon(true).start(over::close);
+      environment.slowWork("policy-end").execute(over::close);
     }
   }
 
@@ -266,7 +266,7 @@ public final class PolicyHost implements AutoCloseable {
       return;
     }
     asking = null;
-    Evaluation given = answer.join();
+    Evaluation given = answer.resultNow();
     if (given.by.equals(policy)) {
       fault = given.fault;
       if (given.table != null) {
@@ -284,7 +284,8 @@ public final class PolicyHost implements AutoCloseable {
       askedMillis = now;
       try {
         asking =
-            CompletableFuture.supplyAsync(() -> evaluate(by, health, replicas, last), thread)
+            CompletableFuture.supplyAsync(
+                    () -> evaluate(by, health, replicas, last), thread.boundedTo(WAITING))
                 .exceptionally(error -> engineFailure(by, error));
       } catch (RejectedExecutionException e) {
         LOG.debug("{} is not asked: too much waits, or the end has come", by.source().name(), e);

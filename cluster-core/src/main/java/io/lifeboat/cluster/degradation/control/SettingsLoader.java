@@ -96,8 +96,9 @@ final class SettingsLoader {
         Futures.allOf(answers.values().stream())
             .thenRunAsync(
                 () -> {
-                  if (answers.values().stream().allMatch(answer -> answer.join().isServed())) {
-                    answers.forEach((key, answer) -> settings.update(key, entryOf(answer.join())));
+                  if (answers.values().stream().allMatch(answer -> answer.resultNow().isServed())) {
+                    answers.forEach(
+                        (key, answer) -> settings.update(key, entryOf(answer.resultNow())));
                     knowledge = next;
                     onLoaded.run();
                   }

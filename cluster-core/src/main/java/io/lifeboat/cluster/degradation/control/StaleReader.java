@@ -5,6 +5,7 @@ import io.lifeboat.cluster.degradation.gateway.SafeCalls;
 import io.lifeboat.cluster.engine.HedgedRead;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.node.Replica;
@@ -34,6 +35,7 @@ public final class StaleReader implements Gateway.StaleReads {
   private final LocalReader asking;
   private final Predicate<NodeId> isDamaged;
   private final Predicate<NodeId> isReachable;
+  private final Environment environment;
   private final LongSupplier nowMicros;
   private final AtomicInteger rotation = new AtomicInteger();
   private volatile long acceptedSinceMicros;
@@ -55,7 +57,9 @@ public final class StaleReader implements Gateway.StaleReads {
       LocalReader asking,
       Predicate<NodeId> isDamaged,
       Predicate<NodeId> isReachable,
+      Environment environment,
       LongSupplier nowMicros) {
+    this.environment = environment;
     this.running = running;
     this.asking = asking;
     this.isDamaged = isDamaged;
@@ -90,6 +94,7 @@ public final class StaleReader implements Gateway.StaleReads {
         .filter(each -> each.currentAtMicros >= acceptedSinceMicros)
         .forEach(each -> currentAt.put(each.node, each.currentAtMicros));
     return HedgedRead.from(
+            environment,
             List.copyOf(currentAt.keySet()),
             isDamaged,
             ClusterNetwork.CLIENT_TIMEOUT_MS,

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.degradation.gateway;
 
+import io.lifeboat.cluster.environment.Environment;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
@@ -11,9 +12,10 @@ import java.util.function.LongSupplier;
  * @param nanos for deadlines, as {@link System#nanoTime}
  */
 record Clocks(InstantSource wall, LongSupplier nanos) {
-  private static final long ORIGIN_NANOS = System.nanoTime();
-
   /** An open breaker would stay open for as long as the system's wall clock is set back. */
-  static final Clocks SYSTEM =
-      new Clocks(() -> Instant.EPOCH.plusNanos(System.nanoTime() - ORIGIN_NANOS), System::nanoTime);
+  static Clocks of(Environment environment) {
+    long origin = environment.nanoTime();
+    return new Clocks(
+        () -> Instant.EPOCH.plusNanos(environment.nanoTime() - origin), environment::nanoTime);
+  }
 }

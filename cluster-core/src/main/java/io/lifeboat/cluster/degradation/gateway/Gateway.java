@@ -9,6 +9,7 @@ import io.lifeboat.cluster.degradation.gateway.DueRequestCounter.OpenRequest;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.AttemptFigures;
@@ -109,10 +110,17 @@ public final class Gateway {
       Sessions sessions,
       StaleReads staleReads,
       FactSink facts,
-      ScheduledExecutorService timer,
+      SerialExecutor timer,
       long timeoutMs,
       long unavailableAfterMs) {
-    this(sessions, staleReads, facts, timer, timeoutMs, unavailableAfterMs, Clocks.SYSTEM);
+    this(
+        sessions,
+        staleReads,
+        facts,
+        timer,
+        timeoutMs,
+        unavailableAfterMs,
+        Clocks.of(timer.environment()));
   }
 
   Gateway(

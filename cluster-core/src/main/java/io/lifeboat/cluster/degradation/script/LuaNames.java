@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.degradation.script;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.degradation.policy.SampleHealth;
 import io.lifeboat.cluster.model.RequestClass;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ final class LuaNames extends NameResolver {
   private final Map<Object, List<Exp>> assignments = new HashMap<>();
   private final Map<Object, Meaning> meanings = new HashMap<>();
   private final List<Exp.FuncCall> calls = new ArrayList<>();
-  private final Set<String> declared = new HashSet<>(Set.of("self", "_ENV"));
+  private final Set<String> declared = new HashSet<>(ImmutableSet.of("self", "_ENV"));
 
   private LuaNames() {}
 

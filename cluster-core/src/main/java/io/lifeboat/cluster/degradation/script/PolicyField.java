@@ -1,21 +1,22 @@
 package io.lifeboat.cluster.degradation.script;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.RequestClass;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A field of {@code r} or {@code h}, with the values that it can have. */
 record PolicyField(String table, String name, Class<?> type) {
-  private static final Set<String> RATIOS = Set.of("errorRate", "diskFreeRatio");
+  private static final Set<String> RATIOS = ImmutableSet.of("errorRate", "diskFreeRatio");
 
   private static final Map<String, PolicyField> BY_NAME =
       Stream.concat(fields("r", RequestClass.class), fields("h", Health.class))
-          .collect(Collectors.toUnmodifiableMap(PolicyField::name, field -> field));
+          .collect(ImmutableMap.toImmutableMap(PolicyField::name, field -> field));
 
   private static Stream<PolicyField> fields(String table, Class<? extends Record> record) {
     return Stream.of(record.getRecordComponents())

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.JournalRecord;
 import io.lifeboat.cluster.model.NodeId;
@@ -24,6 +25,7 @@ import io.lifeboat.cluster.storage.journal.ScanOptions;
 import io.lifeboat.cluster.storage.journal.ScanProgressListener;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -31,12 +33,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -61,15 +61,8 @@ public final class BackgroundScanner implements AutoCloseable {
   private final ClusterContext context;
   private final ScanFindings findings;
   private final Predicate<SwitchName> isOn;
-  private final CountDownLatch closed = new CountDownLatch(1);
-  private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.MILLISECONDS,
-          new ArrayBlockingQueue<>(QUEUE),
-          BackgroundScanner::newScanThread);
+  private final SerialExecutor scrubber;
+  private final Executor thread;
   private final Map<NodeId, Long> scannedMicros = new HashMap<>();
   private final Deque<NodeId> urgent = new ArrayDeque<>();
   private Consumer<NodeId> onDamage = node -> {};
@@ -81,17 +74,8 @@ public final class BackgroundScanner implements AutoCloseable {
     this.context = context;
     this.findings = findings;
     this.isOn = isOn;
-  }
-
-  /**
-   * Creates the scan thread with the lowest priority. This matters only for speed, not for
-   * correctness.
-   */
-  @SuppressWarnings("ThreadPriorityCheck")
-  private static Thread newScanThread(Runnable task) {
-    Thread thread = Thread.ofPlatform().name("scrubber").daemon(true).unstarted(task);
-    thread.setPriority(Thread.MIN_PRIORITY);
-    return thread;
+    this.scrubber = context.environment.newExecutor("scrubber");
+    this.thread = scrubber.boundedTo(QUEUE);
   }
 
   /** Sets a listener for nodes with damage, which is called on the conductor's thread. */
@@ -238,12 +222,12 @@ public final class BackgroundScanner implements AutoCloseable {
 
   /** Throttles the scan, and cancels it when the switch is turned off. */
   private ScanProgressListener throttle(ScanProgressListener listener) {
-    long began = System.nanoTime();
+    long began = context.environment.nanoTime();
     return (bytes, ofBytes, records) -> {
       listener.onProgress(bytes, ofBytes, records);
       long dueNanos = bytes * 1_000 / (BYTES_PER_SECOND / 1_000_000);
-      pause(TimeUnit.NANOSECONDS.toMillis(dueNanos - (System.nanoTime() - began)));
-      if (!isOn.test(SwitchName.SCRUBBING) || closed.getCount() == 0) {
+      pause(TimeUnit.NANOSECONDS.toMillis(dueNanos - (context.environment.nanoTime() - began)));
+      if (!isOn.test(SwitchName.SCRUBBING) || scrubber.isShutdown()) {
         throw new CancellationException("scrubbing was turned off");
       }
     };
@@ -251,9 +235,7 @@ public final class BackgroundScanner implements AutoCloseable {
 
   private void pause(long ms) {
     try {
-      if (ms > 0 && closed.await(ms, TimeUnit.MILLISECONDS)) {
-        throw new CancellationException("the cluster is closing");
-      }
+      context.environment.sleep(Duration.ofMillis(ms));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CancellationException("the cluster is closing");
@@ -351,7 +333,6 @@ public final class BackgroundScanner implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
-    thread.shutdownNow();
+    scrubber.shutdownNow();
   }
 }

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.storage.keyvalue.ReplicaView;
 import io.lifeboat.cluster.storage.keyvalue.StateAtMark;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +18,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 
@@ -42,7 +42,7 @@ public final class DigestBarrier {
    * The ids differ in every run on the same files, so that no old mark in the log is mistaken for a
    * new one.
    */
-  private final AtomicLong lastId = new AtomicLong(System.currentTimeMillis() << 16);
+  private final AtomicLong lastId;
 
   public DigestBarrier(
       ClusterContext context,
@@ -51,6 +51,7 @@ public final class DigestBarrier {
       Executor digestExecutor) {
     this.arbiter = arbiter;
     this.context = context;
+    this.lastId = new AtomicLong(context.environment.millis() << 16);
     this.sessions = sessions;
     this.digestExecutor = digestExecutor;
   }
@@ -63,9 +64,9 @@ public final class DigestBarrier {
     Map<NodeId, CompletableFuture<StateAtMark>> copies = new TreeMap<>();
     probes.forEach((node, probe) -> copies.put(node, probe.expectMark(id).thenApply(copy -> copy)));
     Runnable forget = () -> probes.values().forEach(probe -> probe.forgetMark(id));
-    return Futures.allOf(probes.values().stream().map(ReplicaView::whenReceived))
-        .exceptionally(ended -> null)
-        .completeOnTimeout(null, ARRIVAL_LIMIT_MS, TimeUnit.MILLISECONDS)
+    return untilArrivalLimit(
+            Futures.allOf(probes.values().stream().map(ReplicaView::whenReceived))
+                .exceptionally(ended -> null))
         .thenCompose(waiting -> sessions.submit(new Operation.Mark(id), ANSWER_LIMIT_MS))
         .thenCompose(answer -> awaitReplicas(answer, copies).thenApply(arrived -> answer))
         .thenComposeAsync(
@@ -100,13 +101,17 @@ public final class DigestBarrier {
     }
   }
 
-  private static CompletableFuture<?> awaitReplicas(
+  private CompletableFuture<?> awaitReplicas(
       OperationResult answer, Map<NodeId, CompletableFuture<StateAtMark>> copies) {
     if (answer instanceof OperationResult.Fail) {
       return CompletableFuture.completedFuture(null);
     }
-    return CompletableFuture.allOf(copies.values().toArray(CompletableFuture[]::new))
-        .completeOnTimeout(null, ARRIVAL_LIMIT_MS, TimeUnit.MILLISECONDS);
+    return untilArrivalLimit(Futures.allOf(copies.values().stream()));
+  }
+
+  private CompletableFuture<Void> untilArrivalLimit(CompletableFuture<Void> arrived) {
+    return context.environment.completeOnTimeout(
+        arrived, null, Duration.ofMillis(ARRIVAL_LIMIT_MS));
   }
 
   private CompletableFuture<Map<NodeId, ReplicaTree>> readTrees(

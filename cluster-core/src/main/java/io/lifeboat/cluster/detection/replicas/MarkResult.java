@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.detection.replicas;
 
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.keyvalue.LeafDigests;
 import io.lifeboat.cluster.storage.keyvalue.StateAtMark;
@@ -42,7 +43,8 @@ public record MarkResult(
   /** Reads the whole state of a replica. This blocks for as long as the replica keeps sending. */
   public SortedMap<String, Versioned> readAll(NodeId node)
       throws InterruptedException, ExecutionException {
-    return Objects.requireNonNull(states.get(node)).read(LeafDigests.ALL, Runnable::run).get();
+    return Environment.current()
+        .get(Objects.requireNonNull(states.get(node)).read(LeafDigests.ALL, Runnable::run));
   }
 
   @Override

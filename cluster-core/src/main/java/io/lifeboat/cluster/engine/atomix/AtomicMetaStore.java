@@ -5,6 +5,7 @@ import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import io.atomix.protocols.raft.storage.system.MetaStore;
 import io.atomix.utils.serializer.Serializer;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.journal.AcknowledgedState;
 import java.io.File;
@@ -98,7 +99,7 @@ final class AtomicMetaStore extends MetaStore {
     try {
       file.seek(0);
       file.write(content.array());
-      file.getFD().sync();
+      Environment.current().resources().flush(file.getFD()::sync);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.engine.ElectionTimerMonitor;
 import io.lifeboat.cluster.engine.HeartbeatMonitor;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.ProcessScopedFactSink;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
@@ -37,6 +38,7 @@ final class AtomixComponents {
   private static final int MAX_CATCH_UP_MS = 2_000;
 
   final NodeId self;
+  final Environment environment;
   final FactSink facts;
   final EndpointServices endpoint;
   final DiskMonitor disk;
@@ -74,16 +76,18 @@ final class AtomixComponents {
     ClusterConfig config = setup.config();
     Path directory = setup.directory();
     this.self = setup.node();
+    this.environment = setup.environment();
     this.isOn = setup.isOn();
     this.facts = new ProcessScopedFactSink(() -> !ended, setup.facts());
     this.disk = new DiskMonitor(self, facts);
     this.timer =
-        new ElectionTimerTracker(new ElectionTimerMonitor(self, config.heartbeatMs(), facts));
+        new ElectionTimerTracker(
+            environment, new ElectionTimerMonitor(self, config.heartbeatMs(), facts));
     this.votes =
         VoteGuard.open(self, directory, () -> isOn.test(SwitchName.VOTE_GUARD), disk, facts);
     this.preVotes =
         new PreVoteTieBreaker(
-            self, System::nanoTime, Duration.ofMillis(config.electionTimeoutMs() / 2));
+            self, environment::nanoTime, Duration.ofMillis(config.electionTimeoutMs() / 2));
     this.acknowledged = AcknowledgedState.open(self, directory);
     this.checksums = RecordChecksums.open(self, directory);
     this.endpoint = EndpointServices.of(self, setup.network(), setup.tcp());
@@ -112,7 +116,7 @@ final class AtomixComponents {
       raiseTermToLastVote();
       long lastIndexAtStart = context.getLogWriter().getLastIndex();
       verifyStoredRecords(directory, lastIndexAtStart);
-      this.thread = new RaftThread(context.getThreadContext(), () -> ended);
+      this.thread = new RaftThread(environment, context.getThreadContext(), () -> ended);
       this.leader = new LeaderContactTracker(self, facts);
       this.roles = new RoleMonitor(self, context, thread, facts, setup.leaders());
       LeaderReplica replica = new LeaderReplica(context, thread, protocol);

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.engine.NodeProcess;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.session.SessionPool;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
@@ -81,10 +82,12 @@ public final class AtomixEngine implements EmbeddedEngine {
   public CompletableFuture<Void> stop(NodeProcess process, Path directory) {
     return process
         .discard()
-        .handleAsync((ended, error) -> {
-          storeChecksums(directory, ((AtomixNode) process).lastKnownState());
-          return null;
-        });
+        .handleAsync(
+            (ended, error) -> {
+              storeChecksums(directory, ((AtomixNode) process).lastKnownState());
+              return null;
+            },
+            Environment.current().slowWork("store-checksums"));
   }
 
   private static void storeChecksums(Path directory, ChecksumWriter.EngineState known) {

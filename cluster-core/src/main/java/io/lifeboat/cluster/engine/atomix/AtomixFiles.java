@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.engine.EngineFiles;
 import io.lifeboat.cluster.engine.JournaledNodeProcess;
 import io.lifeboat.cluster.engine.Operation;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
@@ -96,7 +97,7 @@ final class AtomixFiles implements EngineFiles {
   /** Empty when the engine does not respond. */
   private static Optional<AcknowledgedState.State> acknowledgedVote(JournaledNodeProcess process) {
     try {
-      return Optional.of(process.acknowledgedVote().join());
+      return Optional.of(Environment.current().join(process.acknowledgedVote()));
     } catch (CompletionException e) {
       LOG.debug("A node did not report its term", e);
       return Optional.empty();

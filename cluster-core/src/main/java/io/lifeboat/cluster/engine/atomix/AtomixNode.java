@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -210,7 +209,7 @@ final class AtomixNode
             answer.completeExceptionally(e);
           }
         });
-    return answer.orTimeout(ACT_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+    return components.environment.orTimeout(answer, ACT_LIMIT);
   }
 
   /** Whether this node knows a leader. Callable from any thread. */
@@ -299,7 +298,9 @@ final class AtomixNode
     int limit = Math.max(0, Math.min(count, MAX_ENTRIES));
     return thread
         .getWithTimeout(READ_LIMIT, () -> context.getLogWriter().getLastIndex())
-        .thenApplyAsync(last -> journal.entries(begin, limit, last));
+        .thenApplyAsync(
+            last -> journal.entries(begin, limit, last),
+            components.environment.slowWork("read-log"));
   }
 
   @Override
@@ -351,14 +352,16 @@ final class AtomixNode
     // The log is closed on the Raft thread, by its last task, so that no task finds it closed.
     CompletableFuture<Void> closed =
         CompletableFuture.runAsync(this::closeEngine, context.getThreadContext());
-    return closed.handleAsync((done, error) -> {
-      if (error != null) {
-        LOG.debug("{} did not leave its role cleanly", self, error);
-      }
-      thread.abandonRequests();
-      components.closeFiles();
-      return null;
-    });
+    return closed.handleAsync(
+        (done, error) -> {
+          if (error != null) {
+            LOG.debug("{} did not leave its role cleanly", self, error);
+          }
+          thread.abandonRequests();
+          components.closeFiles();
+          return null;
+        },
+        components.environment.slowWork("close-" + self));
   }
 
   private void closeEngine() {

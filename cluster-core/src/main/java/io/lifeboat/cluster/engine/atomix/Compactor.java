@@ -121,7 +121,7 @@ final class Compactor {
     }
     SnapshotImage image =
         SnapshotImage.of(
-            state.index(), log.termAt(state.index()), System.currentTimeMillis(), state.content());
+            state.index(), log.termAt(state.index()), thread.environment.millis(), state.content());
     return snapshots
         .save(image)
         .thenCompose(

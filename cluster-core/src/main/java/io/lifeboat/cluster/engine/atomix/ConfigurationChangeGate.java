@@ -1,8 +1,9 @@
 package io.lifeboat.cluster.engine.atomix;
 
 import io.lifeboat.cluster.concurrent.Futures;
+import io.lifeboat.cluster.environment.Environment;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -36,9 +37,8 @@ final class ConfigurationChangeGate {
       throw e;
     }
     CompletableFuture<?> reopened =
-        answer
-            .copy()
-            .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
+        Environment.current()
+            .orTimeout(answer.copy(), Duration.ofSeconds(LIMIT_SECONDS))
             .handle((_, _) -> passing.getAndSet(false));
     // The caller may ask for the next change as soon as it has the answer.
     CompletableFuture<T> result = new CompletableFuture<>();

@@ -12,7 +12,7 @@ import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import io.atomix.protocols.raft.storage.system.MetaStore;
 import io.atomix.storage.journal.Indexed;
-import java.time.Instant;
+import io.lifeboat.cluster.environment.Environment;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -83,7 +83,7 @@ final class ConfigurationGuard implements LogListener {
     DefaultRaftMember self = context.getCluster().getMember(context.localMemberId());
     if (committed != null && self.getType() == RaftMember.Type.PASSIVE) {
       // It ended before it was added. As a passive member the engine would empty its log.
-      self.update(RaftMember.Type.PROMOTABLE, Instant.now());
+      self.update(RaftMember.Type.PROMOTABLE, Environment.current().instant());
     }
     syncEngine();
   }

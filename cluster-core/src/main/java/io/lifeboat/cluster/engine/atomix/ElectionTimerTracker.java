@@ -3,16 +3,19 @@ package io.lifeboat.cluster.engine.atomix;
 import io.atomix.protocols.raft.roles.CandidateRole;
 import io.atomix.protocols.raft.roles.FollowerRole;
 import io.lifeboat.cluster.engine.ElectionTimerMonitor;
+import io.lifeboat.cluster.environment.Environment;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the engine's election timer. The Raft thread writes, any thread samples. */
 final class ElectionTimerTracker {
+  private final Environment environment;
   private final ElectionTimerMonitor monitor;
   private @Nullable Class<?> followerTask;
   private long timeoutMs;
   private long startedNanos;
 
-  ElectionTimerTracker(ElectionTimerMonitor monitor) {
+  ElectionTimerTracker(Environment environment, ElectionTimerMonitor monitor) {
+    this.environment = environment;
     this.monitor = monitor;
   }
 
@@ -24,7 +27,7 @@ final class ElectionTimerTracker {
     boolean isTimer = task == followerTask || task.getNestHost() == CandidateRole.class;
     if (isTimer) {
       timeoutMs = delayMs;
-      startedNanos = System.nanoTime();
+      startedNanos = environment.nanoTime();
     }
     return isTimer;
   }
@@ -40,6 +43,6 @@ final class ElectionTimerTracker {
   }
 
   synchronized void sample() {
-    monitor.onRunning(timeoutMs, (System.nanoTime() - startedNanos) / 1_000_000);
+    monitor.onRunning(timeoutMs, (environment.nanoTime() - startedNanos) / 1_000_000);
   }
 }

@@ -11,7 +11,7 @@ record EngineFollower(RaftContext context, RaftThread thread, LeaderContactTrack
 
   @Override
   public long nanoTime() {
-    return System.nanoTime();
+    return thread.environment.nanoTime();
   }
 
   @Override

@@ -11,9 +11,10 @@ import io.atomix.protocols.raft.storage.snapshot.Snapshot;
 import io.atomix.protocols.raft.storage.system.MetaStore;
 import io.atomix.storage.StorageLevel;
 import io.atomix.utils.concurrent.ThreadContext;
-import io.atomix.utils.concurrent.ThreadModel;
+import io.atomix.utils.concurrent.ThreadContextFactory;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.engine.DiskMonitor;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
@@ -28,15 +29,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The engine of one node. Its roles reach the log, the snapshots and the stored configuration
  * through this context, and get Lifeboat's in place of the engine's own.
  */
 final class GuardedContext extends RaftContext {
-  private static final Logger LOG = LoggerFactory.getLogger(GuardedContext.class);
 
   private final LatestSnapshotStore snapshots;
   private final RaftLogReader reader;
@@ -86,13 +84,13 @@ final class GuardedContext extends RaftContext {
         protocol,
         storage,
         new KeyValueType(probe),
-        ThreadModel.SHARED_THREAD_POOL.factory("raft-" + self + "-%d", 2, LOG),
+        sharedContext("raft-" + self + "-events"),
         true);
     this.snapshots = stored;
     ClockGuard clock =
         new ClockGuard(
             new LeadershipController(self, this).asGuarded(),
-            System::currentTimeMillis,
+            Environment.current()::millis,
             config.electionTimeoutMs());
     this.thread = new GuardedThread(super.getThreadContext(), clock::check, timer);
     snapshots.setStateThread(getServiceManager().executor());
@@ -111,6 +109,22 @@ final class GuardedContext extends RaftContext {
             configurations, watch, new RecordChecksumWriter(checksums, maxEntryBytes(config)));
     setElectionTimeout(Duration.ofMillis(config.electionTimeoutMs()));
     setHeartbeatInterval(Duration.ofMillis(config.heartbeatMs()));
+  }
+
+  /** The engine asks for a context for the events of each session. This store publishes none. */
+  private static ThreadContextFactory sharedContext(String name) {
+    ThreadContext shared = new ExecutorContext(name);
+    return new ThreadContextFactory() {
+      @Override
+      public ThreadContext createContext() {
+        return shared;
+      }
+
+      @Override
+      public void close() {
+        shared.close();
+      }
+    };
   }
 
   static RaftStorage storage(NodeId self, ClusterConfig config, Path directory) {

@@ -3,11 +3,9 @@ package io.lifeboat.cluster.engine.atomix;
 import io.atomix.utils.concurrent.Scheduled;
 import io.atomix.utils.concurrent.ThreadContext;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The Raft thread as the engine's roles see it. A periodic task does not make up for the runs that
- * it missed while the machine slept: those would be 288,000 heartbeats after eight hours.
+ * The Raft thread as the engine's roles see it.
  *
  * @param beforeTask runs before each task
  */
@@ -44,21 +42,7 @@ record GuardedThread(ThreadContext thread, Runnable beforeTask, ElectionTimerTra
 
   @Override
   public Scheduled schedule(Duration delay, Duration interval, Runnable task) {
-    AtomicBoolean isCancelled = new AtomicBoolean();
-    repeat(System.nanoTime() + delay.toNanos(), interval.toNanos(), task, isCancelled);
-    return () -> isCancelled.set(true);
-  }
-
-  private void repeat(long dueNanos, long periodNanos, Runnable task, AtomicBoolean isCancelled) {
-    schedule(
-        Duration.ofNanos(dueNanos - System.nanoTime()),
-        () -> {
-          if (!isCancelled.get()) {
-            long missed = Math.max(0, System.nanoTime() - dueNanos) / periodNanos;
-            repeat(dueNanos + (missed + 1) * periodNanos, periodNanos, task, isCancelled);
-            task.run();
-          }
-        });
+    return thread.schedule(delay, interval, guarded(task));
   }
 
   @Override

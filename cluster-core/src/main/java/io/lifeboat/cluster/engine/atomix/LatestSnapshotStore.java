@@ -5,6 +5,7 @@ import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.snapshot.Snapshot;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotStore;
 import io.atomix.utils.concurrent.ThreadContext;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.storage.journal.SnapshotFiles;
 import io.lifeboat.cluster.storage.journal.SnapshotImage;
 import java.io.IOException;
@@ -68,13 +69,15 @@ final class LatestSnapshotStore extends SnapshotStore {
 
   /** Writes the file on another thread. The snapshot may be used once that is done. */
   CompletableFuture<Void> save(SnapshotImage image) {
-    return CompletableFuture.runAsync(() -> {
-      try {
-        files.replaceWith(image);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e.getMessage(), e);
-      }
-    });
+    return CompletableFuture.runAsync(
+        () -> {
+          try {
+            files.replaceWith(image);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+          }
+        },
+        Environment.current().slowWork("save-snapshot"));
   }
 
   /** Uses a saved snapshot of this node's own state. */

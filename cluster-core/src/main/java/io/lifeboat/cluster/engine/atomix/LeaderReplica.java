@@ -47,7 +47,7 @@ record LeaderReplica(RaftContext context, RaftThread thread, RaftServerProtocol 
 
   @Override
   public long nanoTime() {
-    return System.nanoTime();
+    return thread.environment.nanoTime();
   }
 
   @Override

@@ -9,10 +9,10 @@ import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.NoSuchMemberException;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -40,7 +40,8 @@ record MembershipController(NodeId self, GuardedContext context, ConfigurationCh
       throw new RefusedByNodeException(Explanation.NOT_LEADER.of(self));
     }
     RaftMember member =
-        new DefaultRaftMember(ClusterNetwork.memberId(node), RaftMember.Type.ACTIVE, Instant.now());
+        new DefaultRaftMember(
+            ClusterNetwork.memberId(node), RaftMember.Type.ACTIVE, Environment.current().instant());
     Collection<RaftMember> members = context.getCluster().getMembers();
     if (!members.remove(member)) {
       throw isSettled()
@@ -80,7 +81,7 @@ record MembershipController(NodeId self, GuardedContext context, ConfigurationCh
     if (voters == 0) {
       throw new RefusedByNodeException(Explanation.LAST_VOTER.of(without));
     }
-    long since = System.currentTimeMillis() - context.getElectionTimeout().toMillis();
+    long since = Environment.current().millis() - context.getElectionTimeout().toMillis();
     long answering =
         context.getCluster().getActiveMemberStates().stream()
                 .filter(member -> remaining.contains(member.getMember()))

@@ -70,7 +70,7 @@ final class ObservedRaftProtocol extends CountingRaftProtocol {
     this.components = components;
     this.handlers = new RequestHandlers(components);
     this.heartbeatDeduplicator =
-        new HeartbeatDeduplicator(config.heartbeatMs(), System::currentTimeMillis);
+        new HeartbeatDeduplicator(config.heartbeatMs(), components.environment::millis);
     this.caughtUpWithinMs = 2L * config.electionTimeoutMs();
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine.atomix;
 
+import com.google.common.collect.ImmutableMap;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.ConfigureRequest;
 import io.atomix.protocols.raft.protocol.InstallRequest;
@@ -15,7 +16,7 @@ public final class RaftMessageClassifier implements MessageClassifier {
   private static final String APPEND = name("append");
 
   private static final Map<String, MessageKind> RAFT =
-      Map.of(
+      ImmutableMap.of(
           name("poll"),
           MessageKind.POLL,
           name("vote"),
@@ -30,7 +31,7 @@ public final class RaftMessageClassifier implements MessageClassifier {
           MessageKind.TRANSFER);
 
   private static final Map<String, MessageKind> MEMBERSHIP =
-      Map.of(
+      ImmutableMap.of(
           name("join"), MessageKind.MEMBERSHIP,
           name("leave"), MessageKind.MEMBERSHIP,
           name("reconfigure"), MessageKind.MEMBERSHIP);

@@ -4,12 +4,13 @@ import io.atomix.utils.concurrent.ThreadContext;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -18,12 +19,15 @@ import java.util.function.Supplier;
  * ended, because its log may be closed at any moment.
  */
 final class RaftThread {
+  final Environment environment;
   private final ThreadContext context;
   private final BooleanSupplier ended;
-  private final Map<Object, CompletableFuture<?>> asked = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<?>> asked = new ConcurrentHashMap<>();
+  private final AtomicLong lastRequest = new AtomicLong();
   private volatile boolean closed;
 
-  RaftThread(ThreadContext context, BooleanSupplier ended) {
+  RaftThread(Environment environment, ThreadContext context, BooleanSupplier ended) {
+    this.environment = environment;
     this.context = context;
     this.ended = ended;
   }
@@ -53,13 +57,13 @@ final class RaftThread {
    */
   <T> CompletableFuture<T> callWithTimeout(Duration limit, Supplier<CompletableFuture<T>> task) {
     CompletableFuture<T> answer = call(task);
-    Object request = new Object();
+    long request = lastRequest.incrementAndGet();
     asked.put(request, answer);
     answer.whenComplete((result, error) -> asked.remove(request));
     if (closed) {
       abandonRequests();
     }
-    return answer.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
+    return environment.orTimeout(answer, limit);
   }
 
   /** Fails the open requests once the thread has ended. They may have taken effect. */

@@ -4,6 +4,7 @@ import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.cluster.impl.DefaultRaftMember;
 import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.storage.system.Configuration;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LogEntry;
 import io.lifeboat.cluster.model.NodeId;
@@ -42,7 +43,7 @@ final class SurvivorFiles {
     try (AcknowledgedState acknowledged = AcknowledgedState.open(node, directory)) {
       acknowledged.recordTermAndVote(term, null);
     }
-    Instant now = Instant.now();
+    Instant now = Environment.current().instant();
     List<RaftMember> members = new ArrayList<>();
     members.add(new DefaultRaftMember(ClusterNetwork.memberId(node), RaftMember.Type.ACTIVE, now));
     byte[] encoded =

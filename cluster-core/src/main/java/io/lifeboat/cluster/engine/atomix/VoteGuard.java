@@ -3,6 +3,8 @@ package io.lifeboat.cluster.engine.atomix;
 import io.atomix.protocols.raft.protocol.VoteRequest;
 import io.atomix.protocols.raft.protocol.VoteResponse;
 import io.lifeboat.cluster.engine.DiskMonitor;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
@@ -10,8 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,9 +33,7 @@ final class VoteGuard {
   private static final Logger LOG = LoggerFactory.getLogger(VoteGuard.class);
 
   /** Votes are written on a separate thread, never on the engine's. */
-  private static final ThreadFactory THREADS = Thread.ofVirtual().name("vote-guard").factory();
-
-  private static final Executor WRITING = task -> THREADS.newThread(task).start();
+  private final SerialExecutor writer = Environment.current().newExecutor("vote-guard");
 
   private final NodeId self;
   private final VoteFile file;
@@ -43,7 +42,7 @@ final class VoteGuard {
   private final FactSink facts;
   private VotePromise promise;
   private boolean onDisk;
-  private boolean closed;
+  private volatile boolean closed;
 
   private VoteGuard(
       NodeId self,
@@ -99,19 +98,28 @@ final class VoteGuard {
             .thenCompose(answer ->
                 answer.voted()
                     ? CompletableFuture.supplyAsync(
-                        () -> mayVote(request) ? answer : refusal(answer), WRITING)
+                        () -> mayVote(request) ? answer : refusal(answer), this::write)
                     : CompletableFuture.completedFuture(answer));
   }
 
   /** Asks for a vote. A candidate's vote for itself is stored first. */
   CompletableFuture<VoteResponse> requestVote(
       VoteRequest request, Supplier<CompletableFuture<VoteResponse>> ask) {
-    return CompletableFuture.supplyAsync(() -> mayVote(request), WRITING)
+    return CompletableFuture.supplyAsync(() -> mayVote(request), this::write)
         .thenCompose(kept ->
             kept
                 ? ask.get()
                 : CompletableFuture.failedFuture(
                     new IllegalStateException("its vote for itself was not kept")));
+  }
+
+  /** After the end, the task finds the guard closed. */
+  private void write(Runnable task) {
+    try {
+      writer.execute(task);
+    } catch (RejectedExecutionException e) {
+      task.run();
+    }
   }
 
   private static VoteResponse refusal(VoteResponse given) {
@@ -122,7 +130,7 @@ final class VoteGuard {
         .build();
   }
 
-  private synchronized boolean mayVote(VoteRequest request) {
+  private boolean mayVote(VoteRequest request) {
     if (closed) {
       return false;
     }
@@ -130,7 +138,7 @@ final class VoteGuard {
     NodeId candidate = new NodeId(request.candidate().id());
     long term = request.term();
     if (promise.permits(term, candidate)) {
-      return persist(new VotePromise(term, candidate)) || !guarding;
+      return persist(new VotePromise(term, candidate)) || (!guarding && !closed);
     }
     if (guarding) {
       reportRefusal(candidate, term);
@@ -162,16 +170,23 @@ final class VoteGuard {
     promise = next;
     onDisk = false;
     try (var _ = disk.startWrite()) {
-      file.write(next);
-      onDisk = true;
+      onDisk = writeUnlessClosed(next);
     } catch (IOException e) {
       LOG.error("{} could not keep its vote for {} on disk: {}", self, next, e.toString());
     }
     return onDisk;
   }
 
+  private synchronized boolean writeUnlessClosed(VotePromise next) throws IOException {
+    if (!closed) {
+      file.write(next);
+    }
+    return !closed;
+  }
+
   /** Ends voting in this process. When this returns, a new process can use the file. */
   synchronized void close() {
     closed = true;
+    writer.shutdown();
   }
 }

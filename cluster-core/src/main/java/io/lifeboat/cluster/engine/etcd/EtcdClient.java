@@ -5,6 +5,7 @@ import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.HedgedRead;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
@@ -217,6 +218,7 @@ final class EtcdClient implements EngineClient {
     List<NodeId> inTurn = new ArrayList<>(any);
     Collections.rotate(inTurn, -rotation.getAndIncrement());
     return HedgedRead.from(
+            Environment.system(),
             inTurn,
             node -> wrong.get().contains(node),
             timeoutMs,

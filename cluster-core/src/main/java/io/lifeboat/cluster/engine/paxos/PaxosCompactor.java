@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine.paxos;
 
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.keyvalue.ChangedInMemoryException;
 import java.io.IOException;
@@ -22,6 +23,7 @@ final class PaxosCompactor {
   private static final long SMALLEST_DUE_BYTES = 2 << 20;
   private static final long SMALL_GROWTH_BYTES = 16 << 20;
 
+  private final Environment environment;
   private final NodeId self;
   private final PaxosDisk disk;
   private final SessionStore store;
@@ -30,7 +32,8 @@ final class PaxosCompactor {
 
   private record Compaction(PaxosDisk.Replacement file, CompletableFuture<Void> written) {}
 
-  PaxosCompactor(NodeId self, PaxosDisk disk, SessionStore store) {
+  PaxosCompactor(Environment environment, NodeId self, PaxosDisk disk, SessionStore store) {
+    this.environment = environment;
     this.self = self;
     this.disk = disk;
     this.store = store;
@@ -69,12 +72,14 @@ final class PaxosCompactor {
             throw new UncheckedIOException(e);
           }
         };
-    running = new Compaction(file, CompletableFuture.runAsync(write));
+    running =
+        new Compaction(
+            file, CompletableFuture.runAsync(write, environment.slowWork("paxos-compaction")));
   }
 
   private void complete(Compaction done) throws IOException {
     try {
-      done.written.join();
+      environment.join(done.written);
     } catch (CompletionException e) {
       done.file.abandon();
       if (!(e.getCause() instanceof ChangedInMemoryException damage)) {
@@ -93,7 +98,7 @@ final class PaxosCompactor {
     Compaction open = running;
     running = null;
     if (open != null) {
-      open.written.exceptionally(_ -> null).join();
+      environment.join(open.written.exceptionally(_ -> null));
       open.file.abandon();
     }
   }

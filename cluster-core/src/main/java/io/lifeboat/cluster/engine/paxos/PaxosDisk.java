@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.engine.paxos;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -15,7 +16,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,7 +91,8 @@ final class PaxosDisk implements AutoCloseable {
    * @param stopped the members that have had no process at some time since this node's ended
    */
   public static void wipe(Path directory, NodeId node, List<NodeId> stopped) throws IOException {
-    rewrite(directory, node, List.of(new DiskRecord.Wiped(new SecureRandom().nextLong(), stopped)));
+    rewrite(
+        directory, node, List.of(new DiskRecord.Wiped(Environment.current().nextSeed(), stopped)));
   }
 
   /**
@@ -138,7 +139,7 @@ final class PaxosDisk implements AutoCloseable {
       replacement.appendedSince.addAll(records);
     }
     if (flush) {
-      channel.force(false);
+      DurableFile.flush(channel, /* metadata= */ false);
     }
     lastRecord += records.size();
     acknowledged.recordAppended(lastRecord);
@@ -176,7 +177,7 @@ final class PaxosDisk implements AutoCloseable {
           FileChannel.open(DurableFile.nextOf(file), StandardOpenOption.APPEND)) {
         DurableFile.append(next, PaxosFile.encodeRecords(first + written, appendedSince));
         if (flush) {
-          next.force(false);
+          DurableFile.flush(next, /* metadata= */ false);
         }
       }
       channel.close();

@@ -13,6 +13,8 @@ import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.ProcessScopedFactSink;
 import io.lifeboat.cluster.engine.RefusedByNodeException;
 import io.lifeboat.cluster.engine.StateCopyingNodeProcess;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.LinkSuspicion;
@@ -26,6 +28,7 @@ import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -37,9 +40,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -77,8 +78,9 @@ final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProcess {
   private final ClientHandler clients;
   private final Map<NodeId, Deque<CompletableFuture<byte[]>>> heartbeats = new HashMap<>();
   private final BlockingQueue<Runnable> inbox = new ArrayBlockingQueue<>(INBOX);
-  private final AtomicBoolean isWorkPlanned = new AtomicBoolean();
-  private final ScheduledThreadPoolExecutor thread;
+  private final Runnable drainSoon;
+  private final Environment environment;
+  private final SerialExecutor thread;
 
   /**
    * Called once, on the node's thread, when the node has stopped because it can no longer write.
@@ -107,6 +109,7 @@ final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProcess {
   PaxosHost(NodeSetup setup) throws IOException {
     ClusterConfig config = setup.config();
     this.self = setup.node();
+    this.environment = setup.environment();
     this.facts = new ProcessScopedFactSink(() -> !ended, setup.facts());
     this.peers = PeerMessaging.of(self, setup.network(), setup.tcp());
     this.whenBroken = setup.onCrash();
@@ -124,14 +127,13 @@ final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProcess {
     this.monitor = new PaxosNodeMonitor(self, node, facts, setup.leaders());
     this.timer = new ElectionTimerMonitor(self, config.heartbeatMs(), facts);
     this.clients = new ClientHandler(node, store);
-    this.compactor = new PaxosCompactor(self, disk, store);
-    this.transfers = new StateTransfers(node, new TransferHost(), config.heartbeatMs());
+    this.compactor = new PaxosCompactor(environment, self, disk, store);
+    this.transfers =
+        new StateTransfers(
+            node, new TransferHost(), config.heartbeatMs(), new Random(environment.nextSeed()));
     this.hearing = new HeartbeatMonitor(self, config.heartbeatMs(), setup.facts()::nowMicros);
-    this.thread =
-        new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("paxos-" + self).daemon(true).factory());
-    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    thread.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
+    this.thread = environment.newExecutor("paxos-" + self);
+    this.drainSoon = thread.trigger(() -> runIfAlive(this::drainInbox));
   }
 
   /** Whether this directory contains a node's file. */
@@ -225,16 +227,7 @@ final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProcess {
     if (!inbox.offer(message)) {
       LOG.debug("{} has too much to do and drops a message", self);
     } else {
-      planDrain();
-    }
-  }
-
-  private void planDrain() {
-    if (isWorkPlanned.compareAndSet(false, true)) {
-      run(() -> {
-        isWorkPlanned.set(false);
-        drainInbox();
-      });
+      drainSoon.run();
     }
   }
 
@@ -248,7 +241,7 @@ final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProcess {
     }
     executeStep();
     if (!inbox.isEmpty()) {
-      planDrain();
+      drainSoon.run();
     }
   }
 
@@ -381,7 +374,8 @@ final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProcess {
       executeStep(); // so that the state has every decided slot
       long slot = node.decidedSlot();
       Supplier<Bytes> state = store.captureState();
-      return CompletableFuture.supplyAsync(() -> StateDonor.Encoded.of(slot, state.get()))
+      return CompletableFuture.supplyAsync(
+              () -> StateDonor.Encoded.of(slot, state.get()), environment.slowWork("paxos-state"))
           .whenCompleteAsync((_, _) -> {}, PaxosHost.this::run);
     }
 
@@ -473,7 +467,7 @@ final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProcess {
       }
       executeStep();
     });
-    return answer.orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS);
+    return environment.orTimeout(answer, Duration.ofMillis(ANSWER_MS));
   }
 
   @Override

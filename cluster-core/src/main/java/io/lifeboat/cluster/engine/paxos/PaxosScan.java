@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine.paxos;
 
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
@@ -27,7 +28,7 @@ final class PaxosScan {
   private final NodeId node;
   private final ScanOptions options;
   private final List<Finding> findings = new ArrayList<>();
-  private final long startNanos = System.nanoTime();
+  private final long startNanos = Environment.current().nanoTime();
   private @Nullable Long acknowledged;
   private @Nullable PaxosFile file;
 
@@ -194,7 +195,7 @@ final class PaxosScan {
         last,
         read == null ? 0 : lastSlot(read.readableRecords()),
         snapshot,
-        (System.nanoTime() - startNanos) / 1e6,
+        (Environment.current().nanoTime() - startNanos) / 1e6,
         acknowledged != null,
         read == null
             ? List.of()

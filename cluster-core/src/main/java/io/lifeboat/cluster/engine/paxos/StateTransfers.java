@@ -24,7 +24,7 @@ final class StateTransfers {
   private final Host host;
   private final int stallHeartbeats;
   private final StateDonor donor;
-  private final Random ids = new Random();
+  private final Random ids;
   private final AtomicLong progress = new AtomicLong();
   private volatile boolean isWithheld;
   private @Nullable StateDownload download;
@@ -50,7 +50,8 @@ final class StateTransfers {
         NodeId from, PaxosMessage.State state, @Nullable CompletableFuture<Void> repair);
   }
 
-  StateTransfers(PaxosNode node, Host host, int heartbeatMs) {
+  StateTransfers(PaxosNode node, Host host, int heartbeatMs, Random ids) {
+    this.ids = ids;
     this.node = node;
     this.host = host;
     this.stallHeartbeats =

@@ -160,7 +160,7 @@ final class ClientSession {
       return;
     }
     long term = pool.leaderTerm;
-    sentNanos = System.nanoTime();
+    sentNanos = pool.environment.nanoTime();
     cancelResend();
     resend =
         pool.thread.schedule(() -> resend(mine), resendTimeoutMs(current), TimeUnit.MILLISECONDS);

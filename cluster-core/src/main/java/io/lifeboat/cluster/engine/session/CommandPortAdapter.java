@@ -38,8 +38,7 @@ import java.util.function.Supplier;
  * leaders, retry and give up in the same way with every algorithm, and a comparison measures only
  * the algorithms. A session needs no log entry here: it is a number that no other client has.
  */
-record CommandPortAdapter(CommandPort port) implements RaftClientProtocol {
-  private static final AtomicLong LAST = new AtomicLong(System.currentTimeMillis() << 16);
+record CommandPortAdapter(CommandPort port, AtomicLong lastSession) implements RaftClientProtocol {
 
   @Override
   public CompletableFuture<OpenSessionResponse> openSession(
@@ -47,7 +46,7 @@ record CommandPortAdapter(CommandPort port) implements RaftClientProtocol {
     return CompletableFuture.completedFuture(
         OpenSessionResponse.builder()
             .withStatus(RaftResponse.Status.OK)
-            .withSession(LAST.incrementAndGet())
+            .withSession(lastSession.incrementAndGet())
             .withTimeout(request.maxTimeout())
             .build());
   }

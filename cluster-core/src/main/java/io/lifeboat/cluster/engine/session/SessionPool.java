@@ -9,6 +9,8 @@ import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.LocalReads;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
@@ -27,8 +29,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -58,13 +60,13 @@ public final class SessionPool implements EngineClient {
   private final ClusterNetwork network;
   private final EndpointServices endpoint;
   private final Supplier<NodeSet> barred;
-  final ScheduledThreadPoolExecutor thread;
+  final Environment environment;
+  final SerialExecutor thread;
   final long attemptTimeoutMs;
 
   private final List<ClientSession> slots = new ArrayList<>();
   private final Deque<ClientSession> free = new ArrayDeque<>();
-  private final Backlog<Request> waiting =
-      new Backlog<>(WAITING_LIMIT, TimeUnit.MILLISECONDS.toNanos(OLD_MS), System::nanoTime);
+  private final Backlog<Request> waiting;
   @Nullable NodeId leader;
   long leaderTerm;
 
@@ -72,7 +74,7 @@ public final class SessionPool implements EngineClient {
   @Nullable Long readyNanos;
 
   @Nullable Long acknowledgedNanos;
-  private long awakeMs = System.currentTimeMillis();
+  private long awakeMs;
   private long unconfirmedBytes;
   private boolean closed;
 
@@ -90,7 +92,10 @@ public final class SessionPool implements EngineClient {
     return new SessionPool(
         network,
         EndpointServices.of(NodeId.CLIENT, network, tcp),
-        endpoint -> new CommandPortAdapter(port.apply(endpoint.messaging())),
+        endpoint ->
+            new CommandPortAdapter(
+                port.apply(endpoint.messaging()),
+                new AtomicLong(network.environment().millis() << 16)),
         attemptTimeoutMs,
         barred);
   }
@@ -114,11 +119,11 @@ public final class SessionPool implements EngineClient {
     this.attemptTimeoutMs = attemptTimeoutMs;
     this.endpoint = endpoint;
     this.protocol = protocol.apply(endpoint);
-    this.thread =
-        new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("client").daemon(true).factory());
-    thread.setRemoveOnCancelPolicy(true);
-    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    this.environment = network.environment();
+    this.thread = environment.newExecutor("client");
+    this.waiting =
+        new Backlog<>(WAITING_LIMIT, TimeUnit.MILLISECONDS.toNanos(OLD_MS), environment::nanoTime);
+    this.awakeMs = environment.millis();
     for (int i = 0; i < SLOTS; i++) {
       ClientSession slot = new ClientSession(this);
       slots.add(slot);
@@ -145,7 +150,7 @@ public final class SessionPool implements EngineClient {
   public void onReady(NodeId node, long term) {
     run(() -> {
       if (term == leaderTerm) {
-        readyNanos = System.nanoTime();
+        readyNanos = environment.nanoTime();
         for (long after : NUDGES_AFTER_READY_MS) {
           thread.schedule(() -> resendStuckRequests(term), after, TimeUnit.MILLISECONDS);
         }
@@ -186,7 +191,7 @@ public final class SessionPool implements EngineClient {
    */
   void onLeaderAcknowledged(long term) {
     if (acknowledgedNanos == null) {
-      acknowledgedNanos = System.nanoTime();
+      acknowledgedNanos = environment.nanoTime();
       resendStuckRequests(term);
     }
   }
@@ -195,7 +200,7 @@ public final class SessionPool implements EngineClient {
   @Override
   public CompletableFuture<OperationResult> submit(Operation operation, long timeoutMs) {
     CompletableFuture<OperationResult> result = new CompletableFuture<>();
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    long deadline = environment.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     Request request = new Request(operation, result, deadline);
     if (!run(() -> accept(request))) {
       result.complete(new OperationResult.Fail(OperationResult.Reason.CLOSED));
@@ -228,7 +233,7 @@ public final class SessionPool implements EngineClient {
    * before it is replaced.
    */
   private void replaceSessionsAfterSleep() {
-    long nowMs = System.currentTimeMillis();
+    long nowMs = environment.millis();
     if (nowMs - awakeMs > ClientSession.SESSION_TIMEOUT_MS - 2 * KEEP_ALIVE_MS) {
       slots.forEach(ClientSession::abandon);
     }
@@ -245,7 +250,7 @@ public final class SessionPool implements EngineClient {
       request.complete(new OperationResult.Fail(OperationResult.Reason.OVERLOADED));
     } else {
       request.expiry =
-          thread.schedule(() -> expire(request), request.remainingNanos(), TimeUnit.NANOSECONDS);
+          thread.schedule(() -> expire(request), remainingNanos(request), TimeUnit.NANOSECONDS);
       dispatch();
     }
   }
@@ -305,7 +310,7 @@ public final class SessionPool implements EngineClient {
       if (request == null || request.ended) {
         continue;
       }
-      if (request.remainingNanos() > 0) {
+      if (remainingNanos(request) > 0) {
         free.removeFirst().start(request);
       } else {
         expireUnsent(request);
@@ -361,6 +366,10 @@ public final class SessionPool implements EngineClient {
     return Math.min(network.requestTimeoutMs(), ClusterNetwork.CLIENT_TIMEOUT_MS);
   }
 
+  long remainingNanos(Request request) {
+    return request.deadlineNanos - environment.nanoTime();
+  }
+
   void countMessage(NodeId to) {
     network.counters().countSent(NodeId.CLIENT, to, MessageKind.CLIENT);
   }
@@ -393,10 +402,6 @@ public final class SessionPool implements EngineClient {
       this.operation = operation;
       this.result = result;
       this.deadlineNanos = deadlineNanos;
-    }
-
-    long remainingNanos() {
-      return deadlineNanos - System.nanoTime();
     }
 
     void complete(OperationResult outcome) {

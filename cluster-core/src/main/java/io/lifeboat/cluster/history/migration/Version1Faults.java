@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.history.migration;
 
+import com.google.common.collect.ImmutableSet;
 import java.util.Locale;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
@@ -9,7 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
  * fault in a field and always had {@code seconds}.
  */
 final class Version1Faults {
-  private static final Set<String> WITH_SECONDS = Set.of("skew-clock", "expire-certificate");
+  private static final Set<String> WITH_SECONDS =
+      ImmutableSet.of("skew-clock", "expire-certificate");
 
   private Version1Faults() {}
 

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.history.migration;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.text.JsonMappers;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Version1Sentences {
   /** The field with the sentence, by the kind of fact. */
   private static final Map<String, String> FIELDS =
-      Map.of(
+      ImmutableMap.of(
           "node-start-refused", "reason",
           "node-died", "reason",
           "node-quarantined", "reason",
@@ -145,6 +146,6 @@ final class Version1Sentences {
   }
 
   private static Object coded(String code, Object... arguments) {
-    return Map.of("code", code, "arguments", arguments);
+    return ImmutableMap.of("code", code, "arguments", arguments);
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.nemesis.network;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Description.Effect;
 import io.lifeboat.cluster.command.Description.Family;
 import io.lifeboat.cluster.command.Description.Targets;
@@ -16,7 +17,6 @@ import io.lifeboat.cluster.nemesis.FaultContext;
 import io.lifeboat.cluster.refusal.rules.NodeRules;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Leaves two halves of the cluster connected only through one node. */
@@ -48,6 +48,8 @@ public final class Bridge extends Fault<NemesisCommand.BridgeNodes> {
   public CompletableFuture<Outcome> inject(
       FaultContext context, NemesisCommand.BridgeNodes command) {
     return LinkInjection.cut(
-        context, context.targets(), command.affectedLinks(Set.copyOf(context.cluster.members())));
+        context,
+        context.targets(),
+        command.affectedLinks(ImmutableSet.copyOf(context.cluster.members())));
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.nemesis.network;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Description.Precondition;
 import io.lifeboat.cluster.command.Description.Targets;
@@ -99,7 +100,9 @@ public final class RefuseConnections extends Fault<NemesisCommand.RefuseConnecti
       if (!more.isEmpty()) {
         cluster.network.setRefusedLinks(allLost());
         LinkChanges.update(
-            cluster, matrix -> matrix.with(context.faultId(), Set.copyOf(lost)), context.id);
+            cluster,
+            matrix -> matrix.with(context.faultId(), ImmutableSet.copyOf(lost)),
+            context.id);
       }
     }
 

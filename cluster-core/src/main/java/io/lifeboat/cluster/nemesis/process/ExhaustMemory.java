@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.engine.FaultPoints;
 import io.lifeboat.cluster.engine.NodeEffect;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fault.FaultCapability;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.nemesis.Fault;
@@ -17,7 +18,6 @@ import io.lifeboat.cluster.node.ExternalNodeProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** Leaks memory in a process until its virtual machine exits. */
@@ -59,9 +59,10 @@ public final class ExhaustMemory extends Fault<NemesisCommand.ExhaustMemory> imp
   /** Fills the heap within a few seconds. */
   @Override
   public CompletableFuture<Long> applyIn(FaultPoints node, long amount) {
-    int step = Math.toIntExact(Runtime.getRuntime().maxMemory() / STEPS);
+    int step = Math.toIntExact(Environment.current().resources().heapBytes() / STEPS);
     List<byte[]> leaked = new ArrayList<>();
-    Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("leak").daemon().factory())
+    Environment.current()
+        .newExecutor("leak")
         .scheduleWithFixedDelay(
             () -> leaked.add(new byte[step]), 0, STEP_MS, TimeUnit.MILLISECONDS);
     return CompletableFuture.completedFuture(0L);

@@ -33,7 +33,7 @@ public final class LoseHost extends Fault<NemesisCommand.LoseHost> {
             .map(NodeHandle::node)
             .filter(node -> hosting.of(node).equals(hosting.of(command.node())))
             .map(node -> context.inject(new NemesisCommand.KillNode(node, command.durationMs())))
-            .map(CompletableFuture::join)
+            .map(CompletableFuture::resultNow)
             .toList();
     return CompletableFuture.completedFuture(
         outcomes.stream()

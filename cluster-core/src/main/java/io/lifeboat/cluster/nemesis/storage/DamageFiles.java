@@ -58,7 +58,8 @@ public final class DamageFiles extends Fault<NemesisCommand.DamageFiles> {
     long committed = highestCommitIndex(context.cluster);
     long seed = context.nextSeed();
     return CompletableFuture.supplyAsync(
-            () -> applyDamage(context.cluster, command, committed, seed))
+            () -> applyDamage(context.cluster, command, committed, seed),
+            context.cluster.environment.slowWork("damage"))
         .handleAsync(
             (damage, error) -> {
               if (error == null) {

@@ -18,8 +18,8 @@ import io.lifeboat.cluster.nemesis.Restart;
 import io.lifeboat.cluster.node.ExternalNodeProcess;
 import io.lifeboat.cluster.node.Outcomes;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Makes the kernel refuse every write of a process to a file. A real quota would need root. */
 public final class FillDisk extends Fault<NemesisCommand.FillDisk> implements NodeEffect {
@@ -42,9 +42,10 @@ public final class FillDisk extends Fault<NemesisCommand.FillDisk> implements No
   public CompletableFuture<Outcome> inject(FaultContext context, NemesisCommand.FillDisk command) {
     ExternalNodeProcess process = (ExternalNodeProcess) context.handle().requireProcess();
     context.begin(new Restart(context, process));
-    return process
-        .apply(this, 1)
-        .orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS)
+    return context
+        .cluster
+        .environment
+        .orTimeout(process.apply(this, 1), Duration.ofSeconds(ANSWER_SECONDS))
         .handleAsync(
             (limited, error) -> {
               if (error == null) {

@@ -55,7 +55,12 @@ public final class WipeDisk extends Fault<NemesisCommand.WipeDisk> {
     }
     context.markRunning();
     // The deletion waits for the old process to close its files, and the next start for both.
-    handle.holdFilesUntil(handle.filesFree().handleAsync((free, error) -> deleteFiles(context)));
+    handle.holdFilesUntil(
+        handle
+            .filesFree()
+            .handleAsync(
+                (free, error) -> deleteFiles(context),
+                context.cluster.environment.slowWork("wipe")));
     return handle
         .filesFree()
         .handleAsync(

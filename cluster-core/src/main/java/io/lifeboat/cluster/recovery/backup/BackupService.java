@@ -23,6 +23,7 @@ import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -45,6 +46,11 @@ public final class BackupService {
   static final String FOLDER = "backups";
   static final int KEPT = 10;
   private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
+
+  /** How long a backup takes to write in simulated time. */
+  private static final Duration WRITING = Duration.ofMillis(20);
+
+  private static final Duration WRITING_PER_KEY = Duration.ofNanos(10_000);
 
   private final ClusterContext context;
   private final DigestBarrier barrier;
@@ -186,7 +192,7 @@ public final class BackupService {
   private Outcome write(@Nullable CommandId cause)
       throws IOException, InterruptedException, ExecutionException {
     long began = context.facts.nowMicros();
-    try (MarkResult result = barrier.mark().get()) {
+    try (MarkResult result = context.environment.get(barrier.mark())) {
       return write(result, began, cause);
     }
   }
@@ -228,7 +234,8 @@ public final class BackupService {
       throws IOException, InterruptedException, ExecutionException {
     ReplicaTree replica = marked.replica(from);
     SortedMap<String, Versioned> entries = marked.readAll(from);
-    Instant now = Instant.now();
+    context.environment.spend(WRITING.plus(WRITING_PER_KEY.multipliedBy(entries.size())));
+    Instant now = context.environment.instant();
     String name = new BackupWriter(folder).nextName(now, replica.index());
     try {
       new BackupWriter(folder).write(replica.index(), replica.root(), entries, now, cause == null);
@@ -269,7 +276,7 @@ public final class BackupService {
     @Override
     public OptionalLong write() throws InterruptedException {
       long began = context.facts.nowMicros();
-      try (MarkResult result = barrier.mark().get()) {
+      try (MarkResult result = context.environment.get(barrier.mark())) {
         if (result.replicas().isEmpty()) {
           return OptionalLong.empty();
         }

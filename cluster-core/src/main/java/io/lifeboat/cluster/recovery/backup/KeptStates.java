@@ -3,13 +3,13 @@ package io.lifeboat.cluster.recovery.backup;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.detection.replicas.MarkResult;
 import io.lifeboat.cluster.detection.replicas.ReplicaTree;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.cluster.text.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -39,7 +39,11 @@ record KeptStates(Path folder, List<NodeId> corrupted) {
         String name =
             new BackupWriter(own)
                 .write(
-                    tree.index(), tree.root(), marked.readAll(each.getKey()), Instant.now(), false)
+                    tree.index(),
+                    tree.root(),
+                    marked.readAll(each.getKey()),
+                    Environment.current().instant(),
+                    false)
                 .name();
         BackupFolder.verify(own.resolve(name));
       }

@@ -1,15 +1,15 @@
 package io.lifeboat.cluster.recovery.backup;
 
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.storage.keyvalue.KeyValueEntry;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import io.lifeboat.cluster.workload.WriteLedger;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +28,9 @@ public record RestoreClientGate(
   public int pause() throws InterruptedException {
     workload.pause();
     outside.pause();
-    CountDownLatch never = new CountDownLatch(1);
+
     for (long waited = 0; inFlight() > 0 && waited < LIMIT_MS; waited += GLANCE_MS) {
-      never.await(GLANCE_MS, TimeUnit.MILLISECONDS);
+      Environment.current().sleep(Duration.ofMillis(GLANCE_MS));
     }
     return inFlight();
   }

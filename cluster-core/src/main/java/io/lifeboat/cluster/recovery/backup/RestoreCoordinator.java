@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.degradation.gateway.Gateway;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.node.Outcomes;
@@ -278,8 +279,7 @@ final class RestoreCoordinator {
   void cleanUp(long staged) {
     Attempt open = unsettled;
     Operation abort = new Operation.Restore(new RestoreStep.Abort(open == null ? staged : open.id));
-    if (sessions.submit(abort, STEP_LIMIT_MS).join() instanceof OperationResult.Ok ok
-        && open != null) {
+    if (submit(abort) instanceof OperationResult.Ok ok && open != null) {
       resolveCommit(open, answerOf(ok));
     }
   }
@@ -293,7 +293,7 @@ final class RestoreCoordinator {
   private OperationResult send(RestoreStep step) {
     OperationResult unanswered = null;
     for (int tries = 1; ; tries++) {
-      OperationResult result = sessions.submit(new Operation.Restore(step), STEP_LIMIT_MS).join();
+      OperationResult result = submit(new Operation.Restore(step));
       if (result instanceof OperationResult.Ok) {
         return result;
       }
@@ -304,6 +304,10 @@ final class RestoreCoordinator {
         return unanswered == null ? result : unanswered;
       }
     }
+  }
+
+  private OperationResult submit(Operation operation) {
+    return Environment.current().join(sessions.submit(operation, STEP_LIMIT_MS));
   }
 
   private static RestoreAnswer answerOrThrow(OperationResult result) throws RefusedException {

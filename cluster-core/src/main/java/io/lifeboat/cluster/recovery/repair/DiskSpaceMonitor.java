@@ -2,6 +2,7 @@ package io.lifeboat.cluster.recovery.repair;
 
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.environment.Resources;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.model.NodeId;
@@ -99,17 +100,17 @@ public final class DiskSpaceMonitor {
       AutoRepair autoRepair) {
     return new DiskSpaceMonitor(
         context.config.segmentKb(),
-        new DataDisks(context.data),
+        new DataDisks(context.environment.resources(), context.data),
         new ClusterNodes(context, processes, repairs, autoRepair));
   }
 
-  private record DataDisks(DataDirectory data) implements Gauge {
+  private record DataDisks(Resources resources, DataDirectory data) implements Gauge {
     @Override
     public long freeBytes(NodeId node) {
       // The engine makes the same check before it starts a segment. The result is also 0 when the
       // directory was deleted.
       Path directory = data.of(node);
-      long free = directory.toFile().getUsableSpace();
+      long free = resources.freeBytes(directory);
       return free > 0 || Files.isDirectory(directory) ? free : Long.MAX_VALUE;
     }
 

@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
@@ -53,9 +52,6 @@ public record QuorumRecovery(
     LongConsumer onStateReplaced) {
 
   private static final long SERVE_LIMIT_MS = 15_000;
-
-  private static final Executor FILE_THREAD =
-      task -> Thread.ofPlatform().name("quorum-recovery").daemon(true).start(task);
 
   private record Prepared(
       PendingRecovery recovery, long validIndex, Map<Long, Operation.Put> uncommitted) {}
@@ -80,7 +76,9 @@ public record QuorumRecovery(
   public CompletableFuture<Outcome> recover(CommandId id, NodeHandle survivor) {
     return survivor
         .filesFree()
-        .handleAsync((free, closeError) -> findObstacle(survivor.node()), FILE_THREAD)
+        .handleAsync(
+            (free, closeError) -> findObstacle(survivor.node()),
+            context.environment.slowWork("quorum-recovery"))
         .thenComposeAsync(
             obstacle ->
                 obstacle.isPresent()
@@ -101,7 +99,9 @@ public record QuorumRecovery(
     client.abandonSessions();
     CompletableFuture<Void> scannedFiles = survivor.filesFree();
     return Futures.allOf(members.stream().map(NodeHandle::filesFree))
-        .handleAsync((free, closeError) -> prepare(survivor.node()), FILE_THREAD)
+        .handleAsync(
+            (free, closeError) -> prepare(survivor.node()),
+            context.environment.slowWork("quorum-recovery"))
         .handleAsync(
             (prepared, error) -> {
               members.forEach(NodeHandle::endOperation);

@@ -218,7 +218,7 @@ public final class RepairService {
     return trackRepair(id, handle, RepairKind.REBUILD, copy.rebuild(id, handle), found)
         .thenApply(outcome -> {
           if (!(outcome instanceof Outcome.Ok) && written.isDone()) {
-            completeOnceVoting(id, handle, written.join(), found);
+            completeOnceVoting(id, handle, written.resultNow(), found);
           }
           return outcome;
         });

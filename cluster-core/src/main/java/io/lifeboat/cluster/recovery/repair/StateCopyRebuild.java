@@ -67,7 +67,9 @@ record StateCopyRebuild(
             context.topology().sourcesFor(handle.node()),
             Comparator.comparingLong(other -> context.nodeHandle(other).report().appliedIndex()));
     Phrase detail = Explanation.STATE_COPIED.of(donor);
-    return CompletableFuture.runAsync(() -> ReplacedFiles.copy(context.data, handle.node()))
+    return CompletableFuture.runAsync(
+            () -> ReplacedFiles.copy(context.data, handle.node()),
+            context.environment.slowWork("copy-files"))
         .thenComposeAsync(
             kept -> context.timeOutOnStall(handle, host.copyStateOf(donor), STALL_LIMIT_MS),
             context::run)

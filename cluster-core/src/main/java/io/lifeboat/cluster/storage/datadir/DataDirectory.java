@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.storage.datadir;
 
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
@@ -228,7 +228,7 @@ public final class DataDirectory implements AutoCloseable {
     }
     String name =
         DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS")
-            .format(LocalDateTime.now(ZoneId.systemDefault()));
+            .format(Environment.current().instant().atZone(ZoneId.systemDefault()));
     return folder.resolve("run-" + name + ".jsonl");
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.storage.datadir;
 
+import io.lifeboat.cluster.environment.Environment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -49,7 +50,7 @@ public final class DurableFile {
             StandardOpenOption.WRITE,
             StandardOpenOption.TRUNCATE_EXISTING)) {
       append(channel, content);
-      channel.force(true);
+      flush(channel, /* metadata= */ true);
     }
   }
 
@@ -62,10 +63,15 @@ public final class DurableFile {
     }
   }
 
+  /** Returns when what was written would survive a power failure. */
+  public static void flush(FileChannel channel, boolean metadata) throws IOException {
+    Environment.current().resources().flush(() -> channel.force(metadata));
+  }
+
   public static void syncDirectory(Path folder) throws IOException {
     if (DIRECTORIES_CAN_BE_FLUSHED) {
       try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
-        directory.force(true);
+        flush(directory, /* metadata= */ true);
       }
     }
   }

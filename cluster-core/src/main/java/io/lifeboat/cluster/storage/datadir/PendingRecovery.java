@@ -42,7 +42,7 @@ public record PendingRecovery(String folder, NodeId survivor, long lastIndex, lo
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         Path copy = Files.copy(file, copies.resolve(file.getFileName()));
         try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
-          channel.force(true);
+          DurableFile.flush(channel, /* metadata= */ true);
         }
       }
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.storage.journal;
 
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.storage.datadir.FileLease;
 import java.io.IOException;
@@ -258,7 +259,7 @@ public final class AcknowledgedState implements AutoCloseable {
   /** Returns when the state would survive a power failure. */
   public synchronized void flush() {
     if (!closed) {
-      mapping.force();
+      Environment.current().resources().flush(mapping::force);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.storage.journal;
 
 import io.lifeboat.cluster.command.Explanation;
+import io.lifeboat.cluster.storage.datadir.DurableFile;
 import io.lifeboat.cluster.storage.datadir.FileLease;
 import io.lifeboat.cluster.text.ExplainedIOException;
 import java.io.IOException;
@@ -182,7 +183,7 @@ public final class FileCorruptor {
       while (rest.hasRemaining()) {
         channel.write(rest, offset + rest.position());
       }
-      channel.force(false);
+      DurableFile.flush(channel, /* metadata= */ false);
     }
     int first = Math.max(0, Arrays.mismatch(before, bytes));
     return new Damage(file, index, offset, bytes.length, changed, offset + first, bytes[first]);

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.storage.journal;
 
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.FindingKind;
 import io.lifeboat.cluster.model.ScanResult;
@@ -28,7 +29,7 @@ public final class JournalScanner {
   private final @Nullable StoredChecksums checksums;
   private final List<SegmentSummary> summaries = new ArrayList<>();
   private final List<StoredChecksums.Segment> sealable = new ArrayList<>();
-  private final long startNanos = System.nanoTime();
+  private final long startNanos = Environment.current().nanoTime();
   private long ofBytes;
   private long bytesBefore;
   private long checkedBytes;
@@ -96,7 +97,7 @@ public final class JournalScanner {
         Math.max(0, last),
         Math.max(0, lastReadableIndex < 0 ? last : lastReadableIndex),
         auxiliaryFiles == null ? 0 : auxiliaryFiles.snapshotIndex(),
-        (System.nanoTime() - startNanos) / 1e6,
+        (Environment.current().nanoTime() - startNanos) / 1e6,
         checksums != null,
         summaries,
         findings.list(intactRecords),

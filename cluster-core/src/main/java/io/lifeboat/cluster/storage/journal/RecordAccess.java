@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.storage.journal;
 
 import io.lifeboat.cluster.model.Finding;
+import io.lifeboat.cluster.storage.datadir.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -97,7 +98,7 @@ public final class RecordAccess {
       while (rest.hasRemaining()) {
         at += channel.write(rest, at);
       }
-      channel.force(true);
+      DurableFile.flush(channel, /* metadata= */ true);
     }
   }
 }

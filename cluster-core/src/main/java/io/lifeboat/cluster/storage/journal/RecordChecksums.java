@@ -78,7 +78,7 @@ public final class RecordChecksums implements AutoCloseable {
     long size = positionOf(Math.max(lastIndex, baseIndex) + 1);
     if (size < channel.size()) {
       // If a power failure brought these checksums back, the next records would count as damaged.
-      channel.truncate(size).force(true);
+      DurableFile.flush(channel.truncate(size), /* metadata= */ true);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.storage.keyvalue;
 
+import com.google.common.collect.ImmutableSet;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * any consensus algorithm. All methods are called on the replica's state thread.
  */
 public final class KeyValueStateMachine {
-  private static final Set<String> KEY_WRITES = Set.of("put", "compare-and-set", "delete");
+  private static final Set<String> KEY_WRITES = ImmutableSet.of("put", "compare-and-set", "delete");
 
   private final ReplicaProbe probe;
   private KeyValueState state;

@@ -1,10 +1,10 @@
 package io.lifeboat.cluster.storage.keyvalue;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.hash.HashFunction;
 import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 public final class LeafDigests {
   public static final int LEAVES = 1024;
   public static final Set<Integer> ALL =
-      IntStream.range(0, LEAVES).boxed().collect(Collectors.toUnmodifiableSet());
+      IntStream.range(0, LEAVES).boxed().collect(ImmutableSet.toImmutableSet());
   private static final HashFunction KEYS = Hashing.murmur3_32_fixed(0x6c656166);
 
   private final long[] sums = new long[LEAVES];

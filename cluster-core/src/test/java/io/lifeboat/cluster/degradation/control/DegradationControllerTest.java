@@ -13,6 +13,8 @@ import io.lifeboat.cluster.degradation.policy.Policy;
 import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.ClassTreatment;
@@ -39,7 +41,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -55,7 +56,7 @@ import tools.jackson.databind.json.JsonMapper;
 class DegradationControllerTest {
   private static final CommandId C1 = new CommandId("c1");
 
-  private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1);
+  private final SerialExecutor thread = Environment.system().newExecutor("thread");
   private final List<Fact> told = new CopyOnWriteArrayList<>();
   private final List<String> closed = new CopyOnWriteArrayList<>();
   private final Semaphore loads = new Semaphore(0);
@@ -72,7 +73,7 @@ class DegradationControllerTest {
             ClusterConfig.defaults(1),
             new Sink(),
             data,
-            TcpEndpoints.open(List.of()),
+            TcpEndpoints.open(Environment.system(), List.of()),
             new ClusterNetwork(Map.of(), thread, new RaftMessageClassifier(), () -> 0, 1_000, 1),
             thread);
     OperationResult nobody = new OperationResult.Fail(OperationResult.Reason.NO_LEADER);
@@ -91,13 +92,14 @@ class DegradationControllerTest {
             (_, _, _) -> CompletableFuture.completedFuture(nobody),
             _ -> false,
             _ -> true,
+            Environment.system(),
             () -> 0);
     degradation =
         new DegradationController(
             context,
             gateway,
             new HealthGauge(context, gateway, replicas, node -> false),
-            new PolicyHost(Engine::new, () -> System.nanoTime() / 1_000_000),
+            new PolicyHost(Environment.system(), Engine::new, () -> System.nanoTime() / 1_000_000),
             new ReplicatedSettings(
                 () -> List.of(new Replica(NodeId.of(1), replica.probe())),
                 (operation, timeoutMs) -> CompletableFuture.completedFuture(nobody),

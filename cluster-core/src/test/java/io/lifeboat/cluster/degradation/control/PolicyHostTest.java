@@ -9,6 +9,7 @@ import io.lifeboat.cluster.degradation.policy.PolicyEngine;
 import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.degradation.policy.PolicyTable;
 import io.lifeboat.cluster.degradation.script.ScriptEngines;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.Health;
 import io.lifeboat.cluster.model.PolicyConsequence;
 import io.lifeboat.cluster.model.PolicyFault;
@@ -45,7 +46,7 @@ class PolicyHostTest {
 
   private final AtomicLong millis = new AtomicLong(10_000);
   private final Engine engine = new Engine();
-  private final PolicyHost host = new PolicyHost(() -> engine, millis::get);
+  private final PolicyHost host = new PolicyHost(Environment.system(), () -> engine, millis::get);
   private final List<PolicyHost.StateChange> news = new ArrayList<>();
 
   @AfterEach
@@ -195,7 +196,8 @@ class PolicyHostTest {
   void olderReplicaIsAcceptedOnlyIfPolicyAllowsItsAge(long oldestMicros, long acceptedMicros) {
     String text = "function decide(r, h) return h.staleMillis > 4000 and 'SHED' or 'FULL' end";
     StaleReader.Freshness replicas = new StaleReader.Freshness(10_000_000, oldestMicros);
-    try (PolicyHost scripted = new PolicyHost(ScriptEngines::new, millis::get)) {
+    try (PolicyHost scripted =
+        new PolicyHost(Environment.system(), ScriptEngines::new, millis::get)) {
       scripted.activate(scripted.load(PolicySource.of("bounded", PolicyLanguage.LUA, text)).join());
 
       Awaitility.await().until(() -> scripted.tick(HEALTH, replicas).acceptedSinceMicros() > 0);

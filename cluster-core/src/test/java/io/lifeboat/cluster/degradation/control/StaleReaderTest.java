@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.Replica;
 import io.lifeboat.cluster.storage.keyvalue.TestReplica;
@@ -46,6 +47,7 @@ class StaleReaderTest {
           },
           damaged::contains,
           node -> !cutOff.contains(node),
+          Environment.system(),
           () -> micros);
 
   private static OperationResult held(NodeId node) {

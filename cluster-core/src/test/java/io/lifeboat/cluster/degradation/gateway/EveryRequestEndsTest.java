@@ -10,6 +10,7 @@ import io.lifeboat.cluster.degradation.policy.SampleHealth;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.ClassFigures;
@@ -285,7 +286,8 @@ class EveryRequestEndsTest {
               new Unheard(),
               run.timer,
               TIMEOUT_MS,
-              250);
+              250,
+              Clocks.of(Environment.system()));
       gateway.configureLimits(true, false);
       List<Future<Integer>> ended = new ArrayList<>();
       for (int thread = 0; thread < 4; thread++) {

@@ -8,6 +8,8 @@ import io.lifeboat.cluster.degradation.Decisions;
 import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.DegradeSwitch;
@@ -20,7 +22,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class GatewayTest {
 
   private final Deque<CompletableFuture<OperationResult>> underWay = new ArrayDeque<>();
   private final Sink facts = new Sink();
-  private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+  private final SerialExecutor timer = Environment.system().newExecutor("timer");
   private final List<Operation> staleReads = new ArrayList<>();
   private final Gateway gateway =
       new Gateway(

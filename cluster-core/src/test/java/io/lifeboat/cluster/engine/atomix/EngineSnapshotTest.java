@@ -12,6 +12,8 @@ import io.atomix.protocols.raft.protocol.InstallResponse;
 import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.storage.StorageLevel;
 import io.atomix.utils.concurrent.ThreadModel;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.EndpointServices;
@@ -24,8 +26,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,8 +48,9 @@ class EngineSnapshotTest {
     LeaderLog leader = new LeaderLog().fill(200);
     SnapshotImage snapshot = LoneFollower.snapshotOf(leader, 200, other);
     EngineHandlers handlers = new EngineHandlers();
-    TcpEndpoints tcp = TcpEndpoints.open(List.of(NodeId.of(1), LoneFollower.NODE));
-    try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    TcpEndpoints tcp =
+        TcpEndpoints.open(Environment.system(), List.of(NodeId.of(1), LoneFollower.NODE));
+    try (SerialExecutor timer = Environment.system().newExecutor("timer");
         RaftContext engine =
             bareEngine(
                 handlers,

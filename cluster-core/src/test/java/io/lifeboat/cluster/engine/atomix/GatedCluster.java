@@ -4,6 +4,8 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.NodeSetup;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.FactSink;
@@ -21,8 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ final class GatedCluster implements AutoCloseable {
   private final BooleanSupplier voteGuardOn;
   private final TcpEndpoints tcp;
   private final ClusterNetwork network;
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final SerialExecutor timer = Environment.system().newExecutor("timer");
   private final Map<NodeId, AtomixNode> lives = new ConcurrentHashMap<>();
   private final Recorder facts = new Recorder();
 
@@ -46,7 +46,7 @@ final class GatedCluster implements AutoCloseable {
     this.config = config;
     this.data = data;
     this.voteGuardOn = voteGuardOn;
-    this.tcp = TcpEndpoints.open(config.nodes());
+    this.tcp = TcpEndpoints.open(Environment.system(), config.nodes());
     this.network =
         new ClusterNetwork(
             tcp.addresses(),

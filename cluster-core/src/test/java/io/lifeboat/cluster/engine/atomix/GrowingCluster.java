@@ -6,6 +6,8 @@ import io.lifeboat.cluster.engine.EngineClient;
 import io.lifeboat.cluster.engine.NodeSetup;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.Link;
@@ -29,8 +31,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -47,7 +47,7 @@ final class GrowingCluster implements AutoCloseable {
   private final Path data;
   private final TcpEndpoints tcp;
   private final ClusterNetwork network;
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final SerialExecutor timer = Environment.system().newExecutor("timer");
   private final Map<NodeId, AtomixNode> lives = new ConcurrentHashMap<>();
   private final Recorder facts = new Recorder();
   private final EngineClient client;
@@ -60,7 +60,7 @@ final class GrowingCluster implements AutoCloseable {
     List<NodeId> endpoints =
         new ArrayList<>(IntStream.rangeClosed(1, MOST).mapToObj(NodeId::of).toList());
     endpoints.add(NodeId.CLIENT);
-    this.tcp = TcpEndpoints.open(endpoints);
+    this.tcp = TcpEndpoints.open(Environment.system(), endpoints);
     this.network =
         new ClusterNetwork(
             tcp.addresses(),

@@ -19,6 +19,8 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.engine.Compaction;
 import io.lifeboat.cluster.engine.LeaderListener;
 import io.lifeboat.cluster.engine.NodeSetup;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.NodeId;
@@ -37,8 +39,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +52,7 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
   final AtomixNode node;
   private final Path directory;
   private final EngineHandlers handlers = new EngineHandlers();
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final SerialExecutor timer = Environment.system().newExecutor("timer");
   private final TcpEndpoints tcp;
   private final List<Fact> facts = new CopyOnWriteArrayList<>();
 
@@ -62,7 +62,7 @@ final class LoneFollower implements AutoCloseable, FactSink, LeaderListener {
 
   LoneFollower(Path directory, ClusterConfig config, SwitchName... off) throws IOException {
     this.directory = directory;
-    tcp = TcpEndpoints.open(CONFIG.nodes());
+    tcp = TcpEndpoints.open(Environment.system(), CONFIG.nodes());
     ClusterNetwork network =
         new ClusterNetwork(tcp.addresses(), timer, new RaftMessageClassifier(), () -> 0, 1_000, 1);
     node =

@@ -3,6 +3,8 @@ package io.lifeboat.cluster.engine.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
@@ -21,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +39,7 @@ class PeerProxyTest {
   private static final int READ_MS = 30_000;
   private static final String EMPTY_MESSAGE_CHUNK = "8\r\n" + "\0".repeat(8) + "\r\n";
 
-  private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+  private final SerialExecutor timer = Environment.system().newExecutor("timer");
   private final ClusterNetwork network =
       new ClusterNetwork(Map.of(), timer, new RaftMessageClassifier(), () -> 0, 1_000, 1);
   private volatile Runnable onPost = () -> {};

@@ -39,7 +39,7 @@ class SlotFactsTest {
                     "n1",
                     null,
                     new Fact.ClusterStarting(
-                        List.of(N1, N2), 500, 100, false, 1, EngineKind.PAXOS)));
+                        List.of(N1, N2), 500, 100, false, 1, EngineKind.PAXOS, false)));
     for (NodeId node : List.of(N1, N2)) {
       SlotFacts facts = new SlotFacts(node);
       for (long slot = 1; slot <= 32; slot++) {

@@ -7,6 +7,8 @@ import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.atomix.RaftMessageClassifier;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.network.ClusterNetwork;
@@ -19,8 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -38,7 +38,7 @@ class SessionPoolTest {
   private static final int SESSIONS = 32;
 
   private final SlowLeader leader = new SlowLeader();
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final SerialExecutor timer = Environment.system().newExecutor("timer");
   private TcpEndpoints tcp;
   private ClusterNetwork network;
   private SessionPool pool;
@@ -46,7 +46,7 @@ class SessionPoolTest {
 
   @BeforeEach
   void open() throws IOException {
-    tcp = TcpEndpoints.open(List.of(NodeId.CLIENT, N1));
+    tcp = TcpEndpoints.open(Environment.system(), List.of(NodeId.CLIENT, N1));
     network =
         new ClusterNetwork(
             tcp.addresses(),

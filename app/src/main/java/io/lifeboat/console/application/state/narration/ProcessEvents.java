@@ -21,14 +21,18 @@ final class ProcessEvents {
     return EventText.of(
         Category.PROCESS,
         Severity.NORMAL,
-        Text.of(FactsMsg.CLUSTER_STARTING, f.nodes().size()),
+        Text.of(
+            f.simulated() ? FactsMsg.CLUSTER_STARTING_SIMULATED : FactsMsg.CLUSTER_STARTING,
+            f.nodes().size()),
         Text.of(
             FactsMsg.CLUSTER_STARTING_WHY,
             f.nodes().size(),
             f.electionTimeoutMs(),
             f.heartbeatMs(),
             Text.of(f.flushOnCommit() ? FactsMsg.FLUSH_ON : FactsMsg.FLUSH_OFF),
-            Long.toString(f.seed())),
+            Text.of(
+                f.simulated() ? FactsMsg.SEED_SIMULATED : FactsMsg.SEED_REAL,
+                Long.toString(f.seed()))),
         Set.of());
   }
 

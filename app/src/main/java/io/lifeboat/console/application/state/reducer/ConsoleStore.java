@@ -2,7 +2,8 @@ package io.lifeboat.console.application.state.reducer;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.concurrent.ChangeSignal;
-import io.lifeboat.cluster.concurrent.Threads;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryNote;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -11,6 +12,8 @@ import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +32,7 @@ public final class ConsoleStore implements AutoCloseable {
   private static final int MAX_EVENTS = 262_144;
   private static final int MAX_ACTIONS = 256;
   private static final int MAX_NOTES = 16;
-  private static final long CLOSE_LIMIT_MS = 2_000;
+  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
   private static final long NANOS_PER_MICRO = 1_000;
 
   /**
@@ -40,32 +43,41 @@ public final class ConsoleStore implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(ConsoleStore.class);
 
-  private final FactInbox inbox;
+  private final FactInbox inbox = new FactInbox(MAX_LEVELS, MAX_EVENTS);
   private final BlockingQueue<AlarmAction> actions = new ArrayBlockingQueue<>(MAX_ACTIONS);
   private final Queue<HistoryNote> notes = new ArrayBlockingQueue<>(MAX_NOTES);
   private final FactClock clock;
-  private final WakeDetector wakeDetector = new WakeDetector(System.nanoTime());
+  private final WakeDetector wakeDetector;
   private final AutoCloseable subscription;
   private final Consumer<ConsoleState> listener;
-  private final Thread thread;
-  private final ConsoleReducer first;
+  private final Environment environment;
+  private final SerialExecutor thread;
+  private final Runnable updateSoon;
   private final RecentFacts recent = new RecentFacts();
-  private final ChangeSignal changed = new ChangeSignal();
+  private final ChangeSignal changed;
   private volatile ConsoleState latest;
 
+  // Confined to the thread
+  private ConsoleReducer reducer;
+  private @Nullable Future<?> alarmTimer;
+
   private ConsoleStore(
-      Cluster cluster,
-      ConsoleReducer first,
-      FactInbox inbox,
-      FactClock clock,
-      Consumer<ConsoleState> listener) {
-    this.first = first;
+      Cluster cluster, ConsoleReducer first, FactClock clock, Consumer<ConsoleState> listener) {
+    this.reducer = first;
     this.latest = first.state();
-    this.inbox = inbox;
     this.clock = clock;
     this.listener = listener;
-    this.thread = new Thread(this::run, "console-state");
-    this.subscription = cluster.subscribe(inbox::offer);
+    this.environment = cluster.environment();
+    this.wakeDetector = new WakeDetector(environment.nanoTime());
+    this.changed = new ChangeSignal(environment);
+    this.thread = environment.newExecutor("console-state");
+    this.updateSoon = thread.trigger(this::update);
+    this.subscription = cluster.subscribe(this::onFact);
+  }
+
+  private void onFact(FactRecord record) {
+    inbox.offer(record);
+    updateSoon.run();
   }
 
   /** Subscribes to this cluster. Do this before it starts, or the first facts will be missed. */
@@ -75,7 +87,11 @@ public final class ConsoleStore implements AutoCloseable {
 
   /** Subscribes for a trainee, whose facts do not show other actors' faults. */
   public static ConsoleStore ofTrainee(Cluster cluster) {
-    return of(cluster, ConsoleReducer.ofTrainee(), new FactClock(System::nanoTime), state -> {});
+    return new ConsoleStore(
+        cluster,
+        ConsoleReducer.ofTrainee(),
+        new FactClock(cluster.environment()::nanoTime),
+        state -> {});
   }
 
   /**
@@ -84,19 +100,11 @@ public final class ConsoleStore implements AutoCloseable {
    * @param listener called on this store's thread; it must neither block nor throw
    */
   public static ConsoleStore of(Cluster cluster, Consumer<ConsoleState> listener) {
-    return of(cluster, new FactClock(System::nanoTime), listener);
+    return of(cluster, new FactClock(cluster.environment()::nanoTime), listener);
   }
 
   static ConsoleStore of(Cluster cluster, FactClock clock, Consumer<ConsoleState> listener) {
-    return of(cluster, ConsoleReducer.initial(), clock, listener);
-  }
-
-  private static ConsoleStore of(
-      Cluster cluster, ConsoleReducer first, FactClock clock, Consumer<ConsoleState> listener) {
-    FactInbox inbox = new FactInbox(MAX_LEVELS, MAX_EVENTS);
-    ConsoleStore store = new ConsoleStore(cluster, first, inbox, clock, listener);
-    store.thread.start();
-    return store;
+    return new ConsoleStore(cluster, ConsoleReducer.initial(), clock, listener);
   }
 
   /** The latest state. Thread-safe. */
@@ -106,7 +114,7 @@ public final class ConsoleStore implements AutoCloseable {
 
   /** Blocks until the latest state meets the condition or the limit has passed. */
   public void await(Predicate<ConsoleState> condition, Duration limit) {
-    changed.await(() -> condition.test(latest), limit);
+    changed.awaitQuietly(() -> condition.test(latest), limit);
   }
 
   /** The latest facts, for replaying a moment. */
@@ -121,8 +129,8 @@ public final class ConsoleStore implements AutoCloseable {
    *     waiting
    */
   public boolean submit(AlarmAction action) {
-    boolean taken = thread.isAlive() && actions.offer(action);
-    inbox.wake();
+    boolean taken = !thread.isShutdown() && actions.offer(action);
+    updateSoon.run();
     return taken;
   }
 
@@ -134,46 +142,45 @@ public final class ConsoleStore implements AutoCloseable {
     if (!notes.offer(note)) {
       inbox.countDropped();
     }
-    inbox.wake();
+    updateSoon.run();
   }
 
   @SuppressWarnings("ReferenceEquality") // An unchanged state is the same object.
-  private void run() {
-    ConsoleReducer reducer = first;
-    try {
-      for (FactInbox.Batch batch = take(reducer); batch != null; batch = take(reducer)) {
-        for (FactRecord record : batch.facts()) {
-          clock.observe(record.atMicros());
-          recent.add(reducer, record);
-          reducer = next(reducer, record);
-        }
-        if (batch.dropped() > 0) {
-          log.warn("The console fell behind: {} facts are missing", batch.dropped());
-          reducer = reducer.afterGap(batch.dropped());
-        }
-        for (HistoryNote note = notes.poll(); note != null; note = notes.poll()) {
-          reducer = reducer.next(note);
-        }
-        reducer = withActionsAndTime(reducer);
-        if (reducer.state() != latest) {
-          latest = reducer.state();
-          listener.accept(latest);
-          changed.signal();
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private void update() {
+    FactInbox.Batch batch = inbox.take();
+    for (FactRecord record : batch.facts()) {
+      clock.observe(record.atMicros());
+      recent.add(reducer, record);
+      reducer = next(reducer, record);
     }
+    if (batch.dropped() > 0) {
+      log.warn("The console fell behind: {} facts are missing", batch.dropped());
+      reducer = reducer.afterGap(batch.dropped());
+    }
+    for (HistoryNote note = notes.poll(); note != null; note = notes.poll()) {
+      reducer = reducer.next(note);
+    }
+    reducer = withActionsAndTime(reducer);
+    if (reducer.state() != latest) {
+      latest = reducer.state();
+      listener.accept(latest);
+      changed.signal();
+    }
+    planNextAlarmChange();
   }
 
-  /** Waits for facts, for the operator, or for the next change of an alarm. */
-  private FactInbox.@Nullable Batch take(ConsoleReducer reducer) throws InterruptedException {
+  private void planNextAlarmChange() {
     long due = reducer.nextDueMicros();
     long untilDue =
         due == Long.MAX_VALUE
             ? Long.MAX_VALUE
             : Math.max(0, due + LATENESS_MICROS - clock.nowMicros()) * NANOS_PER_MICRO;
-    return inbox.take(wakeDetector.planWait(untilDue));
+    long wait = wakeDetector.planWait(untilDue);
+    if (alarmTimer != null) {
+      alarmTimer.cancel(false);
+    }
+    alarmTimer =
+        wait == Long.MAX_VALUE ? null : thread.schedule(updateSoon, wait, TimeUnit.NANOSECONDS);
   }
 
   /** Processes the operator's responses and the passing of time. */
@@ -183,7 +190,7 @@ public final class ConsoleStore implements AutoCloseable {
       attended = attended.next(action, clock.nowMicros());
     }
     long now = clock.nowMicros();
-    return wakeDetector.isWaking(System.nanoTime())
+    return wakeDetector.isWaking(environment.nanoTime())
         ? attended
         : attended.next(now - LATENESS_MICROS);
   }
@@ -209,10 +216,9 @@ public final class ConsoleStore implements AutoCloseable {
     } catch (Exception e) {
       throw new IllegalStateException("the cluster did not end the subscription", e);
     } finally {
-      inbox.close();
-    }
-    if (!Threads.join(thread, CLOSE_LIMIT_MS)) {
-      thread.interrupt();
+      if (!thread.finishWith(this::update, CLOSE_LIMIT)) {
+        thread.shutdownNow();
+      }
     }
   }
 }

@@ -7,8 +7,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The bounded queue between the fact pump and the console. When it is full, only the latest level
@@ -22,8 +20,6 @@ final class FactInbox {
   private List<FactRecord> queue = new ArrayList<>();
   private Map<Subject, FactRecord> coalesced = new HashMap<>();
   private long dropped;
-  private boolean closed;
-  private boolean woken;
 
   /**
    * Creates an empty inbox.
@@ -43,9 +39,6 @@ final class FactInbox {
 
   /** Adds a fact. Both sides hold the lock only for a moment. */
   synchronized void offer(FactRecord record) {
-    if (closed) {
-      return;
-    }
     if (queue.size() < levelsBound) {
       queue.add(record);
     } else if (record.fact() instanceof Fact.Level level) {
@@ -55,25 +48,10 @@ final class FactInbox {
     } else {
       dropped++;
     }
-    notifyAll();
   }
 
-  /**
-   * Waits for facts and returns all of them; null when it is closed and empty.
-   *
-   * @param longestNanos the longest wait, after which the result may be empty
-   */
-  synchronized @Nullable Batch take(long longestNanos) throws InterruptedException {
-    long deadline = System.nanoTime() + longestNanos;
-    long left = longestNanos;
-    while (queue.isEmpty() && coalesced.isEmpty() && dropped == 0 && !woken && left > 0) {
-      if (closed) {
-        return null;
-      }
-      TimeUnit.NANOSECONDS.timedWait(this, left);
-      left = deadline - System.nanoTime();
-    }
-    woken = false;
+  /** Removes and returns all that has arrived. */
+  synchronized Batch take() {
     List<FactRecord> facts = queue;
     if (!coalesced.isEmpty()) {
       facts.addAll(coalesced.values());
@@ -89,18 +67,6 @@ final class FactInbox {
   /** Counts something else that the reader has missed. */
   synchronized void countDropped() {
     dropped++;
-  }
-
-  /** Wakes the reader even though no fact has arrived. */
-  synchronized void wake() {
-    woken = true;
-    notifyAll();
-  }
-
-  /** Stops accepting facts. Those that have arrived can still be read. */
-  synchronized void close() {
-    closed = true;
-    notifyAll();
   }
 
   /** The node or host that a level is about; empty if it is about the whole cluster. */

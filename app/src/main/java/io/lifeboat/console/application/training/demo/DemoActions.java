@@ -230,7 +230,8 @@ final class DemoActions {
             state.heartbeatMs(),
             state.flushOnCommit(),
             seed,
-            EngineKind.ATOMIX));
+            EngineKind.ATOMIX,
+            false));
     for (ObservedNode node : state.nodes()) {
       switch (node.status()) {
         case RUNNING -> feed(executor, new Fact.NodeStarted(node.node(), 0, 0));

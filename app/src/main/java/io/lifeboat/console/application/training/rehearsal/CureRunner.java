@@ -66,7 +66,7 @@ public final class CureRunner implements FactListener {
       started.add(
           started
               .removeLast()
-              .withOutcomes(underWay.stream().map(CompletableFuture::join).toList()));
+              .withOutcomes(underWay.stream().map(CompletableFuture::resultNow).toList()));
       underWay = List.of();
       freeMs = now + PAUSE_MS;
     }

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.rehearsal;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.RehearsalMsg;
@@ -10,21 +11,18 @@ import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /** Plays a drill without a trainee, on the calling thread. Each play has a new cluster. */
 public final class Rehearsal {
-  private static final long TICK_MS = 100;
+  private static final Duration TICK = Duration.ofMillis(100);
 
   private final Drill drill;
   private final ClusterConfig config;
@@ -66,15 +64,15 @@ public final class Rehearsal {
       cluster.subscribe(record -> latestMicros.set(record.atMicros()));
       cluster.subscribe(runner);
       cluster.subscribe(refused);
-      BlockingQueue<Text> obstacles = start(cluster, session);
+      CompletableFuture<Text> obstacle = start(cluster, session);
       while (true) {
         // Read before the wait, so that the drill has had time for this fact.
         long reportedMicros = latestMicros.get();
-        Text obstacle = obstacles.poll(TICK_MS, TimeUnit.MILLISECONDS);
+        boolean isObstructed = cluster.environment().await(obstacle, TICK);
         DrillReducer reducer = session.reducer();
         DrillProgress drillProgress = reducer.progress();
-        if (obstacle != null) {
-          return explain(obstacle, refused, reducer);
+        if (isObstructed) {
+          return explain(obstacle.resultNow(), refused, reducer);
         }
         if (drillProgress == null || drillProgress.isVoid()) {
           continue;
@@ -100,23 +98,20 @@ public final class Rehearsal {
     }
   }
 
-  /** Returns the queue that receives the reason if the drill cannot go on. */
-  private static BlockingQueue<Text> start(Cluster cluster, DrillSession session) {
-    BlockingQueue<Text> obstacles = new ArrayBlockingQueue<>(1);
+  /** The result completes with the reason if the drill cannot go on. */
+  private static CompletableFuture<Text> start(Cluster cluster, DrillSession session) {
+    CompletableFuture<Text> obstacle = new CompletableFuture<>();
     session.setOnChange(
-        () -> Optional.ofNullable(session.status().obstacle()).ifPresent(obstacles::offer));
+        () -> Optional.ofNullable(session.status().obstacle()).ifPresent(obstacle::complete));
     cluster
         .start()
         .whenComplete((_, error) -> {
           if (error != null) {
-            Throwable cause =
-                error instanceof CompletionException
-                    ? Objects.requireNonNullElse(error.getCause(), error)
-                    : error;
-            obstacles.offer(Text.of(RehearsalMsg.NOT_STARTED, Phrases.toText(Phrase.of(cause))));
+            Throwable cause = Futures.unwrap(error);
+            obstacle.complete(Text.of(RehearsalMsg.NOT_STARTED, Phrases.toText(Phrase.of(cause))));
           }
         });
-    return obstacles;
+    return obstacle;
   }
 
   private static Play explain(Text obstacle, RefusedSteps refused, DrillReducer reducer) {

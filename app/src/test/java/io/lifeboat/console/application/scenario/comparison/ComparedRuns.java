@@ -61,6 +61,7 @@ public final class ComparedRuns {
             null,
             null,
             null,
+            null,
             null),
         moments,
         null,

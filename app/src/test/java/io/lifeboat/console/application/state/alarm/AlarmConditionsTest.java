@@ -121,7 +121,9 @@ class AlarmConditionsTest {
   @Test
   void onDelayForLateMemberStartsAtFirstLeader() {
     Facts facts = new Facts();
-    facts.add(new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 1, EngineKind.ATOMIX));
+    facts.add(
+        new Fact.ClusterStarting(
+            List.of(N1, N2, N3), 500, 100, false, 1, EngineKind.ATOMIX, false));
     for (NodeId node : List.of(N1, N2)) {
       facts.add(new Fact.NodeStarting(node));
       facts.add(new Fact.NodeStarted(node, 0, 0));

@@ -40,7 +40,7 @@ class CalmStartTest {
     int size = seed % 4 < 2 ? 5 : 3;
     List<NodeId> nodes = IntStream.rangeClosed(1, size).mapToObj(NodeId::of).toList();
     Facts facts = new Facts();
-    facts.add(new Fact.ClusterStarting(nodes, 500, 100, false, seed, EngineKind.ATOMIX));
+    facts.add(new Fact.ClusterStarting(nodes, 500, 100, false, seed, EngineKind.ATOMIX, false));
     nodes.forEach(node -> facts.add(new Fact.NodeStarting(node)));
     facts.add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT));
     long asked = facts.records().getLast().atMicros();

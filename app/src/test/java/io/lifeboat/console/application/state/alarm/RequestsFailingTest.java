@@ -55,7 +55,7 @@ class RequestsFailingTest {
         new Facts()
             .add(
                 new Fact.ClusterStarting(
-                    List.of(NodeId.of(1)), 5_000, 100, false, 42, EngineKind.ATOMIX))
+                    List.of(NodeId.of(1)), 5_000, 100, false, 42, EngineKind.ATOMIX, false))
             .add(new Fact.NodeStarted(NodeId.of(1), 0, 0))
             .ready(1, 1);
     assertThat(history(slow.load(15, Served.WAITING).state())).isEmpty();

@@ -406,7 +406,8 @@ class HeadlineTest {
   void recoveringPaxosNodeDoesNotCountTowardsQuorum() {
     List<NodeId> nodes = List.of(NodeId.of(1), N2, NodeId.of(3));
     Facts facts =
-        new Facts().add(new Fact.ClusterStarting(nodes, 500, 100, false, 42, EngineKind.PAXOS));
+        new Facts()
+            .add(new Fact.ClusterStarting(nodes, 500, 100, false, 42, EngineKind.PAXOS, false));
     nodes.forEach(node -> facts.add(new Fact.NodeStarted(node, 0, 0)));
     facts.ready(1, 11);
     assertThat(facts.state().service().margin()).isOne();

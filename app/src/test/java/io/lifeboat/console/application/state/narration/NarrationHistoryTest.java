@@ -189,7 +189,8 @@ class NarrationHistoryTest {
     private Fact fact() {
       return switch (random.nextInt(43)) {
         case 0 ->
-            new Fact.ClusterStarting(List.of(N1, N2, N3), 500, 100, false, 42, EngineKind.ATOMIX);
+            new Fact.ClusterStarting(
+                List.of(N1, N2, N3), 500, 100, false, 42, EngineKind.ATOMIX, false);
         case 1 -> new Fact.NodeStarting(node());
         case 2 -> new Fact.NodeStarted(node(), term(), 5);
         case 3 -> new Fact.NodeStartRefused(node(), Explanation.NO_ANSWER_IN_SECONDS.of(5));

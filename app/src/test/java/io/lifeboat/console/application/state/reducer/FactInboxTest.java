@@ -13,7 +13,7 @@ class FactInboxTest {
   private static final NodeId N2 = NodeId.of(2);
 
   @Test
-  void keepsAllFactsBelowCapacity() throws InterruptedException {
+  void keepsAllFactsBelowCapacity() {
     FactInbox inbox = new FactInbox(10, 20);
     offer(inbox, 1, levels(N1, 5));
     offer(inbox, 2, levels(N1, 6));
@@ -21,7 +21,7 @@ class FactInboxTest {
   }
 
   @Test
-  void coalescesLevelsByKindAndSubjectWhenFull() throws InterruptedException {
+  void coalescesLevelsByKindAndSubjectWhenFull() {
     FactInbox inbox = new FactInbox(1, 10);
     offer(inbox, 1, new Fact.NodeKilled(N1, null));
     offer(inbox, 2, levels(N1, 5));
@@ -35,12 +35,11 @@ class FactInboxTest {
   }
 
   @Test
-  void sumsCountersWhenCoalescing() throws InterruptedException {
+  void sumsCountersWhenCoalescing() {
     FactInbox inbox = new FactInbox(0, 10);
     offer(inbox, 1, new Fact.ClientOperations(500, 1, 2, 3, 4, 5, 6, 70, 80, 90));
     offer(inbox, 2, new Fact.ClientOperations(500, 1, 2, 3, 4, 5, 9, 60, 70, 95));
-    FactInbox.Batch batch = inbox.take(Long.MAX_VALUE);
-    assertThat(batch).isNotNull();
+    FactInbox.Batch batch = inbox.take();
     assertThat(batch.facts())
         .singleElement()
         .extracting(FactRecord::fact)
@@ -48,40 +47,28 @@ class FactInboxTest {
   }
 
   @Test
-  void countsDroppedFacts() throws InterruptedException {
+  void countsDroppedFacts() {
     FactInbox inbox = new FactInbox(1, 2);
     for (int i = 1; i <= 5; i++) {
       offer(inbox, i, new Fact.NodeKilled(N1, null));
     }
-    FactInbox.Batch batch = inbox.take(Long.MAX_VALUE);
-    assertThat(batch).isNotNull();
+    FactInbox.Batch batch = inbox.take();
     assertThat(batch.facts()).hasSize(2);
     assertThat(batch.dropped()).isEqualTo(3);
   }
 
   @Test
-  void drainsQueuedFactsAfterClose() throws InterruptedException {
-    FactInbox inbox = new FactInbox(10, 20);
+  void takeEmptiesInbox() {
+    FactInbox inbox = new FactInbox(1, 1);
     offer(inbox, 1, new Fact.NodeKilled(N1, null));
-    inbox.close();
     offer(inbox, 2, new Fact.NodeKilled(N1, null));
-    assertThat(sequences(inbox)).containsExactly(1L);
-    assertThat(inbox.take(Long.MAX_VALUE)).isNull();
+    offer(inbox, 3, levels(N1, 5));
+    assertThat(sequences(inbox)).containsExactly(1L, 3L);
+    assertThat(inbox.take()).isEqualTo(new FactInbox.Batch(List.of(), 0));
   }
 
-  @Test
-  void takeReturnsOnWakeOrTimeout() throws InterruptedException {
-    FactInbox inbox = new FactInbox(10, 20);
-    assertThat(inbox.take(1_000)).isEqualTo(new FactInbox.Batch(List.of(), 0));
-    inbox.wake();
-    assertThat(inbox.take(Long.MAX_VALUE)).isEqualTo(new FactInbox.Batch(List.of(), 0));
-    inbox.close();
-    assertThat(inbox.take(Long.MAX_VALUE)).as("woken once").isNull();
-  }
-
-  private static List<Long> sequences(FactInbox inbox) throws InterruptedException {
-    FactInbox.Batch batch = inbox.take(Long.MAX_VALUE);
-    assertThat(batch).isNotNull();
+  private static List<Long> sequences(FactInbox inbox) {
+    FactInbox.Batch batch = inbox.take();
     return batch.facts().stream().map(FactRecord::sequence).toList();
   }
 

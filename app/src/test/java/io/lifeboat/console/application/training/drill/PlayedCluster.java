@@ -65,7 +65,7 @@ public final class PlayedCluster implements Cluster {
   @Override
   public synchronized CompletionStage<Void> start() {
     List<NodeId> nodes = config().nodes();
-    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1, EngineKind.ATOMIX), null);
+    tell(new Fact.ClusterStarting(nodes, 500, 100, false, 1, EngineKind.ATOMIX, false), null);
     for (NodeId node : nodes) {
       tell(new Fact.NodeStarting(node), null);
       tell(new Fact.RoleChanged(node, Role.FOLLOWER, 0), null);

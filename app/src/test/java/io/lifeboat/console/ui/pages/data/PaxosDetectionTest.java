@@ -18,7 +18,7 @@ class PaxosDetectionTest {
         new Facts()
             .add(
                 new Fact.ClusterStarting(
-                    List.of(NodeId.of(1)), 500, 100, false, 1, EngineKind.PAXOS))
+                    List.of(NodeId.of(1)), 500, 100, false, 1, EngineKind.PAXOS, false))
             .state();
 
     assertThat(FilesModel.parts(state)).containsExactly(FilePart.JOURNAL, FilePart.SEALS);

@@ -11,7 +11,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.concurrent.ChangeSignal;
-import io.lifeboat.cluster.concurrent.Threads;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.MemberMetric;
@@ -46,8 +46,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -72,7 +70,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private static final int QUEUE = 65_536;
   private static final int BATCH = 2_048;
   private static final long TICK_MS = 50;
-  private static final long CLOSE_LIMIT_MS = 2_000;
+  private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
   private static final long NANOS_PER_MICRO = 1_000;
 
   /**
@@ -89,8 +87,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   private static final long ANSWER_LIMIT_MICROS = 30_000_000;
   private static final int WRITE_RETRIES = 5;
-  private static final Executor RETRY_LATER =
-      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+  private static final long RETRY_MS = 1_000;
 
   private final Cluster cluster;
   private final Drill drill;
@@ -98,18 +95,19 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private final LongSupplier nanoTime;
   private final DrillDirector director;
   private final AutoCloseable subscription;
-  private final Thread thread;
+  private final SerialExecutor thread;
+  private final Runnable advanceSoon;
   private final BlockingQueue<FactRecord> inbox = new ArrayBlockingQueue<>(QUEUE);
   private final AtomicLong dropped = new AtomicLong();
   private final AtomicInteger unanswered = new AtomicInteger();
   private final AtomicReference<@Nullable String> trainee = new AtomicReference<>();
-  private final ChangeSignal changes = new ChangeSignal();
+  private final ChangeSignal changes;
   private final DrillClock clock;
 
   private final List<MalfunctionKind> drawnKinds;
   private volatile boolean isBriefing;
   private volatile boolean hasInjectedAll;
-  private volatile boolean closing;
+
   private volatile Runnable onChange = () -> {};
   private volatile DrillStatus status;
   private volatile DrillReducer reducer = DrillReducer.initial();
@@ -120,7 +118,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private long openedNanos;
   private long heardMicros;
   private long heardNanos;
-  private long awakeNanos = System.nanoTime();
+  private long awakeNanos;
   private boolean hasFirstWrite;
   private long restSince;
   private long answersUntil;
@@ -141,29 +139,34 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     this.director = new DrillDirector(drill, seed, this::submit);
     this.openedNanos = nanoTime.getAsLong();
     this.heardNanos = openedNanos;
-    this.thread = Thread.ofPlatform().daemon().name("drill").unstarted(this::run);
+    this.awakeNanos = cluster.environment().nanoTime();
+    this.changes = new ChangeSignal(cluster.environment());
+    this.thread = cluster.environment().newExecutor("drill");
+    this.advanceSoon = thread.trigger(this::advance);
     this.subscription =
         cluster.subscribe(record -> {
           if (!inbox.offer(record)) {
             dropped.incrementAndGet();
           }
+          advanceSoon.run();
         });
   }
 
   /** Opens a drill. Do this before the cluster starts, or the first facts will be missed. */
   public static DrillSession of(Cluster cluster, Drill drill, long seed) {
-    return of(cluster, drill, seed, System::nanoTime, false);
+    return of(cluster, drill, seed, cluster.environment()::nanoTime, false);
   }
 
   /** Like {@link #of}, but the drill waits for {@link #begin}. */
   public static DrillSession withBriefing(Cluster cluster, Drill drill, long seed) {
-    return of(cluster, drill, seed, System::nanoTime, true);
+    return of(cluster, drill, seed, cluster.environment()::nanoTime, true);
   }
 
   public static DrillSession of(
       Cluster cluster, Drill drill, long seed, LongSupplier nanoTime, boolean isBriefing) {
     DrillSession session = new DrillSession(cluster, drill, seed, nanoTime, isBriefing);
-    session.thread.start();
+    session.thread.scheduleWithFixedDelay(
+        session.advanceSoon, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
     return session;
   }
 
@@ -198,7 +201,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
    * Waits for a condition, which is tested at every tick. False after the limit or an interrupt.
    */
   public boolean await(BooleanSupplier condition, Duration limit) {
-    changes.await(condition, limit);
+    changes.awaitQuietly(condition, limit);
     return condition.getAsBoolean();
   }
 
@@ -319,7 +322,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
           if (retries > 0
               && command instanceof OperatorCommand.ClientWrite
               && !(outcome instanceof Outcome.Ok)) {
-            RETRY_LATER.execute(() -> retry(command, retries - 1));
+            thread.schedule(() -> retry(command, retries - 1), RETRY_MS, TimeUnit.MILLISECONDS);
           } else {
             unanswered.decrementAndGet();
           }
@@ -329,34 +332,26 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   }
 
   private void retry(Command command, int retries) {
-    if (!closing) {
-      submit(command, retries);
-    }
+    submit(command, retries);
     unanswered.decrementAndGet();
   }
 
   // The drill's thread
 
-  private void run() {
-    List<FactRecord> batch = new ArrayList<>(BATCH);
+  private void advance() {
+    List<FactRecord> batch = new ArrayList<>();
+    inbox.drainTo(batch, BATCH);
     try {
-      while (!closing) {
-        FactRecord first = inbox.poll(TICK_MS, TimeUnit.MILLISECONDS);
-        if (first != null) {
-          batch.add(first);
-          inbox.drainTo(batch, BATCH - 1);
-        }
-        batch.forEach(this::onFact);
-        batch.clear();
-        tick(nowMicros());
+      batch.forEach(this::onFact);
+      tick(nowMicros());
+      if (!inbox.isEmpty()) {
+        advanceSoon.run();
       }
-    } catch (InterruptedException e) {
-      log.debug("The drill was ended", e);
-      Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       log.error("LB-007: the drill cannot go on", e);
       obstacle = Text.of(DrillMsg.OBSTACLE_FAULT, e.toString());
       phase = Phase.FAILED;
+      thread.shutdownNow();
       updateView(reducer, nowMicros());
     }
   }
@@ -372,7 +367,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   private long nowMicros() {
     // After a sleep the time is not estimated: the facts say first that the machine slept.
-    long gapNanos = System.nanoTime() - awakeNanos;
+    long gapNanos = cluster.environment().nanoTime() - awakeNanos;
     awakeNanos += gapNanos;
     if (gapNanos >= TimeUnit.MILLISECONDS.toNanos(Fact.MachinePaused.SLEEP_MS)) {
       heardNanos = nanoTime.getAsLong();
@@ -603,14 +598,14 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   /** Stops the thread. The cluster keeps running. Idempotent. */
   @Override
   public void close() {
-    closing = true;
+    thread.shutdown();
     try {
       subscription.close();
     } catch (Exception e) {
       throw new IllegalStateException("the cluster did not end the subscription", e);
     }
-    if (!Threads.join(thread, CLOSE_LIMIT_MS)) {
-      thread.interrupt();
+    if (!thread.awaitEnd(CLOSE_LIMIT)) {
+      thread.shutdownNow();
     }
   }
 }

@@ -219,12 +219,12 @@ public final class TaskService {
     if (team > 0 && !now) {
       return TerminalReply.of(Result.REFUSED, messages.get(ShellMsg.TEAM_AT_WORK, team));
     }
-    long startNanos = System.nanoTime();
+    long startNanos = cluster.environment().nanoTime();
     finisher.finish(onWait, () -> now);
     if (!session.status().phase().hasEnded()) {
       return notConfirmed(messages);
     }
-    long waited = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+    long waited = TimeUnit.NANOSECONDS.toSeconds(cluster.environment().nanoTime() - startNanos);
     return done(
         messages,
         now || waited == 0

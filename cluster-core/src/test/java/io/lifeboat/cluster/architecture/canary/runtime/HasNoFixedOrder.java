@@ -1,0 +1,10 @@
+package io.lifeboat.cluster.architecture.canary.runtime;
+
+import java.util.Set;
+
+/** A canary: it bypasses the environment. */
+public final class HasNoFixedOrder {
+  Set<String> both(String one, String other) {
+    return Set.of(one, other);
+  }
+}
