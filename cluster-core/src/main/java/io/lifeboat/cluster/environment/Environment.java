@@ -28,7 +28,7 @@ public abstract sealed class Environment implements InstantSource, AutoCloseable
   private @Nullable SerialExecutor timeouts;
 
   /** The machine's clock, threads and TCP. */
-  public static Environment real() {
+  public static RealEnvironment real() {
     return new RealEnvironment();
   }
 

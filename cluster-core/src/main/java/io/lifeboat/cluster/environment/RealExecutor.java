@@ -27,8 +27,8 @@ final class RealExecutor extends SerialExecutor {
   private void runTasks() {
     while (!isFinished()) {
       Thread.interrupted(); // an interrupt is meant for one task
-      if (!runDue() && !isShutdown()) {
-        LockSupport.parkNanos(this, nanosUntilDue());
+      if (!runDue()) {
+        real.park(() -> isShutdown() ? 0 : nanosUntilDue());
       }
     }
     terminated.complete(null);

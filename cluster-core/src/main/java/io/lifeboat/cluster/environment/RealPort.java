@@ -1,4 +1,5 @@
 package io.lifeboat.cluster.environment;
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +25,7 @@ final class RealPort implements Port {
   private final Selector selector;
   private final int number;
   private volatile boolean isClosed;
+private volatile @Nullable Thread thread;
 
   private RealPort(RealEnvironment environment, ServerSocketChannel server) throws IOException {
     this.environment = environment;
@@ -51,14 +53,17 @@ final class RealPort implements Port {
 
   @Override
   public void start(Listener listener) {
-    environment.startThread("cluster-network-" + number, () -> serve(listener));
+    thread = environment.startThread("cluster-network-" + number, () -> serve(listener));
   }
 
   private void serve(Listener listener) {
     try (server;
         selector) {
       while (!isClosed) {
-        selector.select(key -> onReady(key, listener), listener.afterEvents());
+        long waitMs = listener.afterEvents();
+environment.awaitDelivery(() -> selector.select(waitMs), () -> isClosed);
+selector.selectedKeys().forEach(key -> onReady(key, listener));
+selector.selectedKeys().clear();
       }
     } catch (IOException e) {
       LOG.warn("The port {} cannot go on", number, e);
@@ -123,7 +128,6 @@ final class RealPort implements Port {
 
   @Override
   public void close() {
-    isClosed = true;
-    selector.wakeup();
+    isClosed = true; selector.wakeup(); LockSupport.unpark(thread);
   }
 }
