@@ -29,7 +29,10 @@ public final class House {
   }
 
   private static JavaClasses importMain() {
-    return bare(() -> new ClassFileImporter().importPaths(MAIN_FOLDERS.stream().map(folder -> folder.resolve("io/lifeboat")).toList()));
+    return bare(() ->
+        new ClassFileImporter()
+            .importPaths(
+                MAIN_FOLDERS.stream().map(folder -> folder.resolve("io/lifeboat")).toList()));
   }
 
   static boolean isMain(JavaClass type) {

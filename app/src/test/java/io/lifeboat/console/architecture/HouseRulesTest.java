@@ -43,7 +43,8 @@ final class HouseRulesTest {
   /** Everything but the canaries. */
   private static final JavaClasses CLASSES =
       new ClassFileImporter(List.of(location -> !location.contains("/architecture/canary/")))
-          .importPaths(House.allClasses().stream().map(folder -> folder.resolve("io/lifeboat")).toList());
+          .importPaths(
+              House.allClasses().stream().map(folder -> folder.resolve("io/lifeboat")).toList());
 
   @TestFactory
   Stream<DynamicTest> runLaterOnlyInFx() {

@@ -1,5 +1,4 @@
 package io.lifeboat.cluster.environment;
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,6 +10,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +25,7 @@ final class RealPort implements Port {
   private final Selector selector;
   private final int number;
   private volatile boolean isClosed;
-private volatile @Nullable Thread thread;
+  private volatile @Nullable Thread thread;
 
   private RealPort(RealEnvironment environment, ServerSocketChannel server) throws IOException {
     this.environment = environment;
@@ -61,9 +61,9 @@ private volatile @Nullable Thread thread;
         selector) {
       while (!isClosed) {
         long waitMs = listener.afterEvents();
-environment.awaitDelivery(() -> selector.select(waitMs), () -> isClosed);
-selector.selectedKeys().forEach(key -> onReady(key, listener));
-selector.selectedKeys().clear();
+        environment.awaitDelivery(() -> selector.select(waitMs), () -> isClosed);
+        selector.selectedKeys().forEach(key -> onReady(key, listener));
+        selector.selectedKeys().clear();
       }
     } catch (IOException e) {
       LOG.warn("The port {} cannot go on", number, e);
@@ -128,6 +128,8 @@ selector.selectedKeys().clear();
 
   @Override
   public void close() {
-    isClosed = true; selector.wakeup(); LockSupport.unpark(thread);
+    isClosed = true;
+    selector.wakeup();
+    LockSupport.unpark(thread);
   }
 }

@@ -7,15 +7,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Runs the steps of scenarios, drills and demonstrations at their times. A step that is not ready
- * is tried again every 20 ms. Tasks for the same time run in the order in which they were
- * scheduled.
+ * Runs the tasks that a scenario's steps leave for later, such as the start after a restart's
+ * pause. A task that is not ready is tried again every 20 ms. Tasks for the same time run in the
+ * order in which they were scheduled.
  *
- * <p>It has no clock and no thread: its owner passes the time, with any origin, and the tasks run
- * on the owner's thread. Any thread may schedule a task.
+ * <p>Its owner passes the time, and the tasks run on the owner's thread. Any thread may schedule a
+ * task.
  */
-public final class StepScheduler {
-  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+final class StepScheduler {
+  static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final Queue<Task> tasks = new PriorityBlockingQueue<>();
   private final AtomicLong taskNumber = new AtomicLong();
@@ -30,7 +30,7 @@ public final class StepScheduler {
 
   /** Decides whether a step can run. */
   @FunctionalInterface
-  public interface Readiness {
+  interface Readiness {
     /**
      * Whether the step can run now.
      *
@@ -39,12 +39,12 @@ public final class StepScheduler {
     boolean isReady(long waitedMs);
   }
 
-  public void schedule(long atNanos, Runnable action) {
+  void schedule(long atNanos, Runnable action) {
     tasks.add(new Task(atNanos, taskNumber.incrementAndGet(), action));
   }
 
   /** Runs a step at this time, or as soon afterwards as it is ready. */
-  public void scheduleWhen(long atNanos, Readiness readiness, Runnable step) {
+  void scheduleWhen(long atNanos, Readiness readiness, Runnable step) {
     schedule(atNanos, () -> runWhen(atNanos, readiness, step));
   }
 
@@ -59,13 +59,6 @@ public final class StepScheduler {
     } else {
       long retryNanos = waitedNanos + RETRY_NANOS;
       schedule(dueNanos + retryNanos, () -> attempt(dueNanos, retryNanos, readiness, step));
-    }
-  }
-
-  /** Runs everything that is due, including what those tasks schedule up to this time. */
-  public void runDue(long nowNanos) {
-    while (isDue(nowNanos)) {
-      runNext();
     }
   }
 
@@ -85,12 +78,7 @@ public final class StepScheduler {
     return next == null ? OptionalLong.empty() : OptionalLong.of(next.atNanos);
   }
 
-  public boolean isEmpty() {
+  boolean isEmpty() {
     return tasks.isEmpty();
-  }
-
-  /** Drops all tasks. */
-  public void clear() {
-    tasks.clear();
   }
 }

@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ final class StepSequence {
   private final StepScheduler scheduler = new StepScheduler();
   private final List<StepRun> steps = new ArrayList<>();
   private final StepCommandSubmitter commands;
+  private final StepRunner runner;
 
   private long beganNanos;
 
@@ -76,6 +78,7 @@ final class StepSequence {
       steps.add(new StepRun(steps.size() + 1, step, wording));
     }
     this.commands = new StepCommandSubmitter(cluster, state, steps, scenario.workload(), scheduler);
+    this.runner = new StepRunner(steps.size(), new ScenarioScript());
   }
 
   List<StepRun> steps() {
@@ -108,7 +111,7 @@ final class StepSequence {
   long run() throws InterruptedException {
     beganNanos = nowNanos();
     eventsAfter = state.lastSequence();
-    scheduleStep(0);
+
     scenario.recoveryCheck().ifPresent(check -> probeAfterLastFault(check.ms()));
     try {
       for (long now = nowNanos(); !isFinished(now); now = nowNanos()) {
@@ -123,19 +126,29 @@ final class StepSequence {
     }
   }
 
-  /** Ends a wait, runs one task, or sleeps until one of these may be possible. */
+  /** Takes the steps that are due, and then runs one task or sleeps until more may be possible. */
   private void advance(long now) throws InterruptedException {
+    int remaining = runner.remaining();
+    runner.advance(now);
     OptionalLong next = scheduler.nextNanos();
-    EventWait wait = awaited;
-    if (wait != null && (hasEvent() || now - wait.untilNanos >= 0)) {
-      endWait(wait);
-    } else if (scheduler.isDue(now)) {
+    if (scheduler.isDue(now)) {
       scheduler.runNext();
-    } else {
+    } else if (runner.remaining() == remaining) {
+      OptionalLong due = LongStream.concat(next.stream(), nextStepNanos(now).stream()).min();
       state.await(
           () -> !next.equals(scheduler.nextNanos()) || hasEvent() || isFinished(nowNanos()),
-          wakeNanos(now, next) - now);
+          wakeNanos(now, due) - now);
     }
+  }
+
+  /** When the next step should be tried, unless it waits for an event or a recovery. */
+  private OptionalLong nextStepNanos(long now) {
+    if (runner.isDone() || paused) {
+      return OptionalLong.empty();
+    }
+    Step next = scenario.steps().get(steps.size() - runner.remaining());
+    return OptionalLong.of(
+        runner.isWaiting() ? now + StepScheduler.RETRY_NANOS : nanosAt(next.atMs()));
   }
 
   private long nowNanos() {
@@ -178,7 +191,7 @@ final class StepSequence {
     if (paused || probe != null || now - nanosAt(scenario.durationMs()) < 0) {
       return false;
     }
-    boolean allDone = scheduler.isEmpty() && commands.areAllAnswered();
+    boolean allDone = runner.isDone() && scheduler.isEmpty() && commands.areAllAnswered();
     return allDone || now - nanosAt(scenario.durationMs() + limits.outcomeMs()) >= 0;
   }
 
@@ -194,23 +207,46 @@ final class StepSequence {
 
   // Steps
 
-  private void scheduleStep(int index) {
-    if (index < steps.size()) {
-      scheduler.schedule(nanosAt(scenario.steps().get(index).atMs()), () -> beginStep(index));
+  private final class ScenarioScript implements StepRunner.Script {
+    private boolean isEventMissing;
+
+    @Override
+    public OptionalLong dueSince(int index, long now) {
+      if (!paused) {
+        if (now - nanosAt(scenario.steps().get(index).atMs()) < 0) {
+          return OptionalLong.empty();
+        }
+        isEventMissing = false;
+        beginStep(index, now);
+      }
+      EventWait wait = awaited;
+      if (wait != null && (hasEvent() || now - wait.untilNanos >= 0)) {
+        isEventMissing = !endWait(wait);
+      }
+      return paused ? OptionalLong.empty() : OptionalLong.of(now);
+    }
+
+    @Override
+    public boolean isReady(int index, long waitedMs) {
+      return isEventMissing || !isWaiting(scenario.steps().get(index), waitedMs);
+    }
+
+    @Override
+    public void perform(int index) {
+      if (!isEventMissing) {
+        execute(index);
+      }
     }
   }
 
-  private void beginStep(int index) {
+  private void beginStep(int index, long now) {
     Step step = scenario.steps().get(index);
     // Steps of one moment share their events, so that none is missed that the first one causes.
     if (step.atMs() > (index == 0 ? 0 : scenario.steps().get(index - 1).atMs())) {
       eventsAfter = state.lastSequence();
     }
-    long now = nowNanos();
     Trigger when = step.followsPrevious() ? followingTrigger() : step.when();
-    if (when == null) {
-      executeWhenReady(index);
-    } else {
+    if (when != null) {
       paused = true;
       awaited =
           new EventWait(index, when, now, now + TimeUnit.MILLISECONDS.toNanos(when.withinMs()));
@@ -220,12 +256,6 @@ final class StepSequence {
   /** A restart may pause for as long as the scenario lasts. */
   private Trigger followingTrigger() {
     return new Trigger(EventKind.STEPS_ENDED, null, scenario.durationMs() + FOLLOW_LIMIT_MS);
-  }
-
-  /** A step may have to wait for a leader or an earlier command. The next step waits for it. */
-  private void executeWhenReady(int index) {
-    Step step = scenario.steps().get(index);
-    scheduler.runWhen(nowNanos(), waitedMs -> !isWaiting(step, waitedMs), () -> execute(index));
   }
 
   /** A step that is expected to be refused is submitted in any case. */
@@ -248,7 +278,6 @@ final class StepSequence {
       awaitRecovery(index, limitMs);
     } else {
       commands.perform(run.step().action(), run);
-      scheduleStep(index + 1);
     }
   }
 
@@ -277,7 +306,8 @@ final class StepSequence {
     return run.isDone() && state.areReported(run.commands());
   }
 
-  private void endWait(EventWait wait) {
+  /** Returns whether the event has come. */
+  private boolean endWait(EventWait wait) {
     RecentEvents.Event event = findEvent(wait);
     awaited = null;
     resume(wait.sinceNanos);
@@ -287,10 +317,8 @@ final class StepSequence {
     }
     if (event == null) {
       steps.get(wait.index).markSkipped(wait.trigger.skipReason());
-      scheduleStep(wait.index + 1);
-    } else {
-      executeWhenReady(wait.index);
     }
+    return event != null;
   }
 
   // Recoveries
@@ -300,11 +328,7 @@ final class StepSequence {
     List<StepRun> earlier = steps.subList(0, index);
     long sinceNanos = nowNanos();
     paused = true;
-    Runnable continueSteps =
-        () -> {
-          resume(sinceNanos);
-          scheduleStep(index + 1);
-        };
+
     scheduler.runWhen(
         sinceNanos,
         waitedMs -> waitedMs >= limits.outcomeMs() || areOver(earlier),
@@ -314,12 +338,12 @@ final class StepSequence {
                 limitMs,
                 recovery -> {
                   recordRecovery(run, recovery);
-                  continueSteps.run();
+                  resume(sinceNanos);
                 });
           } else {
             run.markSkipped(
                 "earlier steps and faults did not end within " + limits.outcomeMs() + " ms");
-            continueSteps.run();
+            resume(sinceNanos);
           }
         });
   }

@@ -18,7 +18,7 @@ class StepSchedulerTest {
     scheduler.schedule(20 * MS, () -> ran.add("second"));
     scheduler.schedule(20 * MS, () -> ran.add("third"));
     scheduler.schedule(10 * MS, () -> ran.add("first"));
-    scheduler.runDue(20 * MS);
+    runDue(20 * MS);
     assertThat(ran).containsExactly("first", "second", "third");
     assertThat(scheduler.nextNanos()).hasValue(30 * MS);
   }
@@ -27,9 +27,9 @@ class StepSchedulerTest {
   void waitingStepLetsOthersPassAndRunsOnceWhenReady() {
     scheduler.scheduleWhen(0, waitedMs -> ran.contains("other"), () -> ran.add("waiting"));
     scheduler.schedule(50 * MS, () -> ran.add("other"));
-    scheduler.runDue(59 * MS);
+    runDue(59 * MS);
     assertThat(ran).containsExactly("other");
-    scheduler.runDue(1_000 * MS);
+    runDue(1_000 * MS);
     assertThat(ran).containsExactly("other", "waiting");
     assertThat(scheduler.isEmpty()).isTrue();
   }
@@ -37,9 +37,9 @@ class StepSchedulerTest {
   @Test
   void waitCountsFromTheTimeOfTheStep() {
     scheduler.scheduleWhen(500 * MS, waitedMs -> waitedMs >= 100, () -> ran.add("step"));
-    scheduler.runDue(599 * MS);
+    runDue(599 * MS);
     assertThat(ran).isEmpty();
-    scheduler.runDue(600 * MS);
+    runDue(600 * MS);
     assertThat(ran).containsExactly("step");
   }
 
@@ -47,7 +47,13 @@ class StepSchedulerTest {
   void orderSurvivesOverflowOfTheClock() {
     scheduler.schedule(Long.MIN_VALUE, () -> ran.add("after"));
     scheduler.schedule(Long.MAX_VALUE, () -> ran.add("before"));
-    scheduler.runDue(Long.MAX_VALUE);
+    runDue(Long.MAX_VALUE);
     assertThat(ran).containsExactly("before");
+  }
+
+  private void runDue(long nowNanos) {
+    while (scheduler.isDue(nowNanos)) {
+      scheduler.runNext();
+    }
   }
 }

@@ -14,7 +14,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
-import io.lifeboat.cluster.scenario.StepScheduler;
+import io.lifeboat.cluster.scenario.StepRunner;
 import io.lifeboat.cluster.storage.keyvalue.RecordedValue;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.Availability;
@@ -29,6 +29,7 @@ import io.lifeboat.console.application.training.drill.play.StepExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,16 +38,18 @@ import org.jspecify.annotations.Nullable;
  * Runs a demonstration's actions in order, each after the previous one has finished. Roles are
  * resolved when an action runs.
  */
-final class DemoActions {
+final class DemoActions implements StepRunner.Script {
   private static final long REPEAT_MICROS = 1_000_000;
 
   /** A step that waits or is repeated for this long says why. */
   private static final long PATIENCE_MS = 3_000;
 
   private final long seed;
-  private final StepScheduler scheduler = new StepScheduler();
+
   private final List<PendingCommand> pending = new ArrayList<>();
   private StepExecutor.ResolvedRoles roles = new StepExecutor.ResolvedRoles(List.of());
+  private List<Step> steps = List.of();
+  private StepRunner runner = new StepRunner(0, this);
   private int part;
   private @Nullable Text failure;
   private @Nullable Text obstacle;
@@ -85,32 +88,23 @@ final class DemoActions {
   }
 
   /** Schedules a part's steps. Those of the previous part have finished or were dropped. */
-  void enqueue(int number, List<Step> steps) {
+  void enqueue(int number, List<Step> next) {
     part = number;
     failure = null;
     obstacle = null;
     roles = new StepExecutor.ResolvedRoles(List.of());
-    schedule(steps);
+    steps = next;
+    runner = new StepRunner(steps.size(), this);
   }
 
-  /** Schedules the first step, which then schedules the others. */
-  private void schedule(List<Step> steps) {
-    if (steps.isEmpty()) {
-      return;
-    }
-    Step step = steps.getFirst();
-    scheduler.scheduleWhen(
-        TimeUnit.MILLISECONDS.toNanos(step.atMs()),
-        waitedMs -> isReady(step, waitedMs),
-        () -> {
-          execute(step);
-          schedule(steps.subList(1, steps.size()));
-        });
+  @Override
+  public OptionalLong dueSince(int index, long nowNanos) {
+    return StepRunner.dueAt(TimeUnit.MILLISECONDS.toNanos(steps.get(index).atMs()), nowNanos);
   }
 
   /** Whether all commands have finished. */
   boolean isDone() {
-    return scheduler.isEmpty() && pending.isEmpty();
+    return runner.isDone() && pending.isEmpty();
   }
 
   /** Why a step of this part has failed or cannot go on; null if all is well. */
@@ -120,7 +114,7 @@ final class DemoActions {
 
   /** Drops the remaining actions and stops waiting after a timeout. */
   void abort() {
-    scheduler.clear();
+    runner.abort();
     pending.clear();
   }
 
@@ -131,7 +125,7 @@ final class DemoActions {
     pending.forEach(this::noteOutcome);
     pending.removeIf(command -> command.hasEnded(state));
     pending.replaceAll(this::repeatIfDue);
-    scheduler.runDue(TimeUnit.MILLISECONDS.toNanos(passedMs));
+    runner.advance(TimeUnit.MILLISECONDS.toNanos(passedMs));
     return List.copyOf(due);
   }
 
@@ -164,7 +158,9 @@ final class DemoActions {
     }
   }
 
-  private boolean isReady(Step step, long waitedMs) {
+  @Override
+  public boolean isReady(int index, long waitedMs) {
+    Step step = steps.get(index);
     if (!pending.isEmpty()) {
       return false;
     }
@@ -186,7 +182,9 @@ final class DemoActions {
     return createExecutor().commandsFor(action, roles).commands();
   }
 
-  private void execute(Step step) {
+  @Override
+  public void perform(int index) {
+    Step step = steps.get(index);
     List<Command> commands = commandsFor(step.action());
     if (commands.isEmpty()
         && !step.action().targets().stream().allMatch(StepExecutor::selectsByState)) {

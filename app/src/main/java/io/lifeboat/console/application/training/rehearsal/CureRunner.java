@@ -7,6 +7,8 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.cluster.scenario.StepRunner;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.Malfunction;
 import io.lifeboat.console.application.training.drill.play.StepExecutor;
@@ -14,9 +16,12 @@ import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillPr
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out a cure as the operator, one step after the other. It must receive all facts. Apart
@@ -38,7 +43,10 @@ public final class CureRunner implements FactListener {
   private final List<StepResult> started = new ArrayList<>();
   private List<CompletableFuture<Outcome>> underWay = List.of();
   private long freeMs;
-  private long dueMs;
+  private final StepRunner runner;
+
+  /** What the current call of {@link #act} has received. */
+  private @Nullable DrillProgress current;
 
   public CureRunner(Cluster cluster, Drill drill, long seed, List<CureStep> cure) {
     this.cluster = cluster;
@@ -50,6 +58,7 @@ public final class CureRunner implements FactListener {
                 step.malfunction() == null
                     || drawn.stream().map(Malfunction::kind).anyMatch(step::isFor))
             .toList();
+    runner = new StepRunner(steps.size(), new CureScript());
   }
 
   @Override
@@ -70,15 +79,47 @@ public final class CureRunner implements FactListener {
       underWay = List.of();
       freeMs = now + PAUSE_MS;
     }
-    if (isBusy() || started.size() == steps.size() || progress.end() != null) {
-      return;
+    if (progress.end() == null) {
+      current = progress;
+      runner.advance(TimeUnit.MILLISECONDS.toNanos(now));
     }
-    CureStep next = steps.get(started.size());
-    if (now < freeMs || !isDue(next, progress)) {
-      dueMs = now;
-    } else {
-      commandsFor(next.resolve(progress), now - dueMs < MAX_WAIT_MS)
-          .ifPresent(commands -> submit(next, commands, now));
+  }
+
+  private final class CureScript implements StepRunner.Script {
+    @Override
+    public OptionalLong dueSince(int index, long nowNanos) {
+      boolean isFree = !isBusy() && PlayTime.nowMs(progress()) >= freeMs;
+      return isFree && isDue(steps.get(index), progress())
+          ? OptionalLong.of(nowNanos)
+          : OptionalLong.empty();
+    }
+
+    @Override
+    public boolean isReady(int index, long waitedMs) {
+      synchronized (executor) {
+        return waitedMs >= MAX_WAIT_MS || actionsOf(index).allMatch(executor::isReady);
+      }
+    }
+
+    @Override
+    public void perform(int index) {
+      StepExecutor.ResolvedRoles roles = new StepExecutor.ResolvedRoles(List.of());
+      List<Command> commands;
+      synchronized (executor) {
+        commands =
+            actionsOf(index)
+                .flatMap(action -> executor.commandsFor(action, roles).commands().stream())
+                .toList();
+      }
+      submit(steps.get(index), commands, PlayTime.nowMs(progress()));
+    }
+
+    private Stream<StepAction> actionsOf(int index) {
+      return steps.get(index).resolve(progress()).stream().map(Step::action);
+    }
+
+    private DrillProgress progress() {
+      return Objects.requireNonNull(current);
     }
   }
 
@@ -107,19 +148,6 @@ public final class CureRunner implements FactListener {
         && progress.tasks().stream()
             .noneMatch(task ->
                 task.task().id().equals(step.task()) && task.stage() == TaskState.Stage.WAITING);
-  }
-
-  private Optional<List<Command>> commandsFor(List<Step> resolved, boolean mayWait) {
-    synchronized (executor) {
-      if (mayWait && !resolved.stream().map(Step::action).allMatch(executor::isReady)) {
-        return Optional.empty();
-      }
-      StepExecutor.ResolvedRoles roles = new StepExecutor.ResolvedRoles(List.of());
-      return Optional.of(
-          resolved.stream()
-              .flatMap(step -> executor.commandsFor(step.action(), roles).commands().stream())
-              .toList());
-    }
   }
 
   private void submit(CureStep step, List<Command> commands, long nowMs) {

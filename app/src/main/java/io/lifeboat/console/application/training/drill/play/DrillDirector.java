@@ -11,7 +11,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
-import io.lifeboat.cluster.scenario.StepScheduler;
+import io.lifeboat.cluster.scenario.StepRunner;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmTransition;
@@ -31,6 +31,7 @@ import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -57,13 +58,12 @@ final class DrillDirector {
   private final Drill drill;
   private final StepExecutor executor;
   private final CommandSubmitter submitter;
-  private final StepScheduler scheduler = new StepScheduler();
+  private final List<StepRunner> agendas = new ArrayList<>();
   private final List<RunningMalfunction> malfunctions = new ArrayList<>();
   private final Set<String> given = new HashSet<>();
   private final Set<NodeId> broken = new HashSet<>();
   private final Set<CommandId> preparing = new HashSet<>();
-  private long nowMicros;
-  private int stepsLeft;
+
   private long nextHandoverMicros;
   private @Nullable Long quietSince;
   private boolean ended;
@@ -93,7 +93,10 @@ final class DrillDirector {
     private StepExecutor.@Nullable ResolvedRoles roles;
     private List<NodeId> at = List.of();
     private boolean begun;
-    private boolean isTeamCalled;
+
+    /** When the other team repairs it, on the agenda's clock; null until it is called. */
+    private @Nullable Long revertMicros;
+
     private boolean repaired;
     private boolean isReverted;
     private final Set<CommandId> unanswered = new HashSet<>();
@@ -113,11 +116,10 @@ final class DrillDirector {
     /** A late step may need the result of an earlier one, such as the node that it killed. */
     boolean isTurnOf(int index) {
       List<Step> steps = malfunction.steps();
-      return stepsDone >= index
-          && (unanswered.isEmpty()
-              || index == 0
-              || (steps.get(index - 1).atMs() == steps.get(index).atMs()
-                  && !steps.get(index).followsPrevious()));
+      return unanswered.isEmpty()
+          || index == 0
+          || (steps.get(index - 1).atMs() == steps.get(index).atMs()
+              && !steps.get(index).followsPrevious());
     }
   }
 
@@ -134,8 +136,12 @@ final class DrillDirector {
 
   /** Carries out everything that is due. */
   void runDue(long nowMicros) {
-    this.nowMicros = nowMicros;
-    scheduler.runDue(TimeUnit.MICROSECONDS.toNanos(nowMicros));
+    agendas.forEach(agenda -> agenda.advance(TimeUnit.MICROSECONDS.toNanos(nowMicros)));
+    for (RunningMalfunction each : malfunctions) {
+      if (each.revertMicros != null && each.revertMicros <= nowMicros) {
+        revert(each);
+      }
+    }
   }
 
   boolean awaitsChecklist() {
@@ -144,7 +150,7 @@ final class DrillDirector {
 
   /** The number of remaining steps. */
   int stepsLeft() {
-    return stepsLeft;
+    return agendas.stream().mapToInt(StepRunner::remaining).sum();
   }
 
   /** Whether every malfunction has done all that it will do. */
@@ -162,15 +168,15 @@ final class DrillDirector {
   void schedulePreparation(long fromMicros) {
     StepExecutor.ResolvedRoles roles = new StepExecutor.ResolvedRoles(Set.of());
     List<Step> steps = drill.preparation();
-    new Agenda(
-            steps,
-            index -> !steps.get(index).followsPrevious() || preparing.isEmpty(),
-            step ->
-                executor
-                    .commandsFor(step.action(), roles)
-                    .commands()
-                    .forEach(command -> preparing.add(submitter.submit(command))))
-        .schedule(fromMicros);
+    plan(
+        steps,
+        fromMicros,
+        index -> !steps.get(index).followsPrevious() || preparing.isEmpty(),
+        step ->
+            executor
+                .commandsFor(step.action(), roles)
+                .commands()
+                .forEach(command -> preparing.add(submitter.submit(command))));
   }
 
   /** The time of the agenda at a moment of the fact clock. */
@@ -184,46 +190,35 @@ final class DrillDirector {
     for (Malfunction malfunction : drawn) {
       RunningMalfunction running = new RunningMalfunction(malfunction);
       malfunctions.add(running);
-      new Agenda(malfunction.steps(), running::isTurnOf, step -> injectFault(running, step))
-          .schedule(fromMicros);
+      plan(malfunction.steps(), fromMicros, running::isTurnOf, step -> injectFault(running, step));
     }
   }
 
   /** Plans one list of steps. A step waits for a leader or an earlier command, but not for long. */
-  private final class Agenda {
-    private final List<Step> steps;
-    private final IntPredicate isTurnOf;
-    private final Consumer<Step> action;
+  private void plan(
+      List<Step> steps, long fromMicros, IntPredicate isTurnOf, Consumer<Step> action) {
+    IntPredicate follows = index -> index > 0 && steps.get(index).followsPrevious();
+    StepRunner.Script script =
+        new StepRunner.Script() {
+          @Override
+          public OptionalLong dueSince(int index, long nowNanos) {
+            long atMicros = fromMicros + steps.get(index).atMs() * MICROS_PER_MS;
+            return StepRunner.dueAt(
+                follows.test(index) ? nowNanos : TimeUnit.MICROSECONDS.toNanos(atMicros), nowNanos);
+          }
 
-    Agenda(List<Step> steps, IntPredicate isTurnOf, Consumer<Step> action) {
-      this.steps = steps;
-      this.isTurnOf = isTurnOf;
-      this.action = action;
-    }
+          @Override
+          public boolean isReady(int index, long waitedMs) {
+            return (isTurnOf.test(index) && executor.isReady(steps.get(index).action()))
+                || waitedMs >= (follows.test(index) ? MAX_FOLLOW_MS : MAX_WAIT_MS);
+          }
 
-    void schedule(long fromMicros) {
-      stepsLeft += steps.size();
-      for (int i = 0; i < steps.size(); i++) {
-        if (i == 0 || !steps.get(i).followsPrevious()) {
-          schedule(i, fromMicros + steps.get(i).atMs() * MICROS_PER_MS, MAX_WAIT_MS);
-        }
-      }
-    }
-
-    private void schedule(int index, long atMicros, long maxWaitMs) {
-      Step step = steps.get(index);
-      scheduler.scheduleWhen(
-          TimeUnit.MICROSECONDS.toNanos(atMicros),
-          waitedMs ->
-              (isTurnOf.test(index) && executor.isReady(step.action())) || waitedMs >= maxWaitMs,
-          () -> {
-            stepsLeft--;
-            action.accept(step);
-            if (index + 1 < steps.size() && steps.get(index + 1).followsPrevious()) {
-              schedule(index + 1, nowMicros, MAX_FOLLOW_MS);
-            }
-          });
-    }
+          @Override
+          public void perform(int index) {
+            action.accept(steps.get(index));
+          }
+        };
+    agendas.add(new StepRunner(steps.size(), script));
   }
 
   private void injectFault(RunningMalfunction running, Step step) {
@@ -349,14 +344,10 @@ final class DrillDirector {
       }
       if (OtherTeam.isReplaced(started, progress)) {
         revert(running);
-      } else if (!running.isTeamCalled) {
-        running.isTeamCalled = true;
+      } else if (running.revertMicros == null) {
+        running.revertMicros = agendaMicros(progress, diagnosed) + after * MICROS_PER_MS;
         // A job goes on writing until its team has stopped it.
         running.repaired |= started.kind() != MalfunctionKind.BAD_WRITE;
-        scheduler.schedule(
-            TimeUnit.MICROSECONDS.toNanos(
-                agendaMicros(progress, diagnosed) + after * MICROS_PER_MS),
-            () -> revert(running));
       }
     }
   }
@@ -415,7 +406,7 @@ final class DrillDirector {
         asked.stream()
             .anyMatch(task -> task.stage() == Stage.WAITING && given.contains(task.task().id()));
     boolean quiet =
-        stepsLeft == 0
+        stepsLeft() == 0
             && !isCueUnderWay
             && (allOver || !injecting)
             && !asked.isEmpty()
