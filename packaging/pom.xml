@@ -30,6 +30,15 @@
       <groupId>io.lifeboat</groupId>
       <artifactId>app</artifactId>
     </dependency>
+    <!-- For the bill of materials: their classes are in cluster-core. -->
+    <dependency>
+      <groupId>io.atomix</groupId>
+      <artifactId>atomix-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.atomix</groupId>
+      <artifactId>atomix-storage</artifactId>
+    </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

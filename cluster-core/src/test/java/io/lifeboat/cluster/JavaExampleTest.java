@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.FieldSource;
 @Timeout(300)
 @Tag("integration")
 class JavaExampleTest {
-  static final List<String> EXAMPLES = List.of("LeaderLossTest", "NextLeaderTest");
+  static final List<String> EXAMPLES =
+      List.of("LeaderLossTest", "NextLeaderTest", "RepeatableTest");
   private static final String LIBRARIES =
       Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
           .filter(entry -> !entry.endsWith("test-classes"))

@@ -16,10 +16,10 @@ final class RealExecutor extends SerialExecutor {
   }
 
   @Override
-  void onScheduled(long dueNanos, boolean isFirst) {
+  void onFirstTaskChanged() {
     if (thread == null) {
       thread = real.startThread(name, this::runTasks);
-    } else if (isFirst && !isRunningTask()) {
+    } else if (!isRunningTask()) {
       LockSupport.unpark(thread);
     }
   }

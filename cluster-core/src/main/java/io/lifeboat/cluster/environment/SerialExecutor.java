@@ -41,8 +41,8 @@ public abstract sealed class SerialExecutor extends AbstractExecutorService
     this.environment = environment;
   }
 
-  /** A task was added. Called with the lock. */
-  abstract void onScheduled(long dueNanos, boolean isFirst);
+  /** A task was added that is due before all others. Called with the lock. */
+  abstract void onFirstTaskChanged();
 
   /** No more tasks will be added. Called with the lock. */
   abstract void onShutdown();
@@ -144,7 +144,9 @@ public abstract sealed class SerialExecutor extends AbstractExecutorService
     task.dueNanos = dueNanos;
     task.number = ++lastNumber;
     tasks.add(task);
-    onScheduled(dueNanos, tasks.first().equals(task));
+    if (tasks.first().equals(task)) {
+      onFirstTaskChanged();
+    }
   }
 
   /** How long it is until the next task is due; {@link Long#MAX_VALUE} without one. */

@@ -3,63 +3,62 @@ package io.lifeboat.cluster.environment;
 import java.util.random.RandomGenerator;
 
 /**
- * A serial executor on the event loop. A task starts a random moment after it is due, as a thread
- * wakes a little late, and now and then the executor stalls, as when a thread loses its processor.
- * So the seed decides the order of tasks that are due together.
+ * A serial executor on the event loop. Like a thread, it wakes a little late, is busy for a moment
+ * with each task, and now and then loses its processor. These times are random, so the seed decides
+ * the order of tasks that are due together.
  */
 final class SimulatedExecutor extends SerialExecutor {
-  private static final long MIN_LATE_NANOS = 10_000;
-  private static final long MAX_LATE_NANOS = 100_000;
-
+  private static final long MIN_WAKING_NANOS = 10_000;
+  private static final long MAX_WAKING_NANOS = 100_000;
+  private static final long MIN_TASK_NANOS = 20_000;
+  private static final long MAX_TASK_NANOS = 150_000;
   private static final int TASKS_PER_STALL = 200;
   private static final long MAX_STALL_NANOS = 5_000_000;
 
   private final EventLoop loop;
+  private final Alarm turn;
   private final RandomGenerator random;
-
-  /** The tasks that became due while another one waited. */
-  private int heldUp;
-
-  private long stalledUntilNanos;
+  private long freeNanos;
 
   SimulatedExecutor(String name, Environment environment, EventLoop loop, RandomGenerator random) {
     super(name, environment);
     this.loop = loop;
+    this.turn = new Alarm(loop, this::takeTurn);
     this.random = random;
   }
 
   @Override
-  void onScheduled(long dueNanos, boolean isFirst) {
-    postTurn(dueNanos);
+  void onFirstTaskChanged() {
+    if (!isRunningTask()) {
+      planTurn();
+    }
   }
 
-  private synchronized void postTurn(long dueNanos) {
-    loop.post(dueNanos + random.nextLong(MIN_LATE_NANOS, MAX_LATE_NANOS), this::takeTurn);
+  private synchronized void planTurn() {
+    long untilDue = nanosUntilDue();
+    if (isFinished()) {
+      loop.post(loop.nowNanos(), () -> terminated.complete(null));
+    } else if (untilDue <= 0 && freeNanos > loop.nowNanos()) {
+      turn.setNoLaterThan(freeNanos);
+    } else if (untilDue < Long.MAX_VALUE) {
+      long waking = random.nextLong(MIN_WAKING_NANOS, MAX_WAKING_NANOS);
+      turn.setNoLaterThan(Math.max(freeNanos, loop.nowNanos() + Math.max(0, untilDue) + waking));
+    }
   }
 
   private void takeTurn() {
-    if (isRunningTask()) {
-      heldUp++;
-      return;
+    if (runDue()) {
+      boolean stalls = random.nextInt(TASKS_PER_STALL) == 0;
+      freeNanos =
+          loop.nowNanos()
+              + random.nextLong(MIN_TASK_NANOS, stalls ? MAX_STALL_NANOS : MAX_TASK_NANOS);
     }
-    if (loop.nowNanos() < stalledUntilNanos) {
-      postTurn(stalledUntilNanos);
-      return;
-    }
-    if (runDue() && random.nextInt(TASKS_PER_STALL) == 0) {
-      stalledUntilNanos = loop.nowNanos() + random.nextLong(MAX_STALL_NANOS);
-    }
-    for (; heldUp > 0; heldUp--) {
-      postTurn(loop.nowNanos());
-    }
-    if (isShutdown() && isFinished()) {
-      terminated.complete(null);
-    }
+    planTurn();
   }
 
   @Override
   void onShutdown() {
-    postTurn(loop.nowNanos());
+    onFirstTaskChanged();
   }
 
   @Override

@@ -15,8 +15,8 @@ final class SimulatedPort implements Port {
   private final Map<Integer, SimulatedPort> openPorts;
   private volatile @Nullable Listener listener;
 
-  /** When the listener is called next, if nothing arrives before. */
-  private long alarmNanos = Long.MAX_VALUE;
+  /** Calls the listener if nothing arrives before. */
+  private final Alarm alarm;
 
   SimulatedPort(
       int number,
@@ -26,6 +26,7 @@ final class SimulatedPort implements Port {
     this.number = number;
     this.environment = environment;
     this.loop = loop;
+    this.alarm = new Alarm(loop, this::afterEvents);
     this.openPorts = openPorts;
   }
 
@@ -74,30 +75,13 @@ final class SimulatedPort implements Port {
   void afterEvents() {
     Listener owner = listener;
     if (owner != null) {
-      setAlarm(loop.nowNanos() + TimeUnit.MILLISECONDS.toNanos(owner.afterEvents()));
+      alarm.setNoLaterThan(loop.nowNanos() + TimeUnit.MILLISECONDS.toNanos(owner.afterEvents()));
     }
-  }
-
-  private synchronized void setAlarm(long atNanos) {
-    if (atNanos < alarmNanos) {
-      alarmNanos = atNanos;
-      loop.post(atNanos, () -> onAlarm(atNanos));
-    }
-  }
-
-  private void onAlarm(long atNanos) {
-    synchronized (this) {
-      if (atNanos != alarmNanos) {
-        return;
-      }
-      alarmNanos = Long.MAX_VALUE;
-    }
-    afterEvents();
   }
 
   @Override
   public void wake() {
-    setAlarm(loop.nowNanos());
+    alarm.setNoLaterThan(loop.nowNanos());
   }
 
   @Override

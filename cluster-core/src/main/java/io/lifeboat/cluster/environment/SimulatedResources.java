@@ -4,7 +4,7 @@ import java.nio.file.Path;
 
 /** An idle machine with a half-empty disk, whose power never fails. */
 final class SimulatedResources implements Resources {
-  private static final long HEAP_BYTES = 2L << 30;
+  private static final long HEAP_BYTES = 4L << 30;
   private static final long DISK_BYTES = 200L << 30;
 
   @Override

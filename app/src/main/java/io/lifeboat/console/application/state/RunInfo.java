@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param size how many nodes it started with
  * @param flushOnCommit whether acknowledged writes are on disk in this run
+ * @param simulated whether its time is simulated
  * @param housekeeping whether all nodes are being restarted to save a checkpoint
  * @param unserved whether clients have sent requests since the start without any answer so far
  * @param pause the last pause of this machine, or null
@@ -21,6 +22,7 @@ public record RunInfo(
     int heartbeatMs,
     boolean flushOnCommit,
     long seed,
+    boolean simulated,
     boolean housekeeping,
     boolean unserved,
     @Nullable Pause pause,
@@ -34,6 +36,7 @@ public record RunInfo(
           0,
           false,
           0,
+          false,
           false,
           false,
           null,
@@ -105,6 +108,7 @@ public record RunInfo(
         heartbeatMs,
         flushOnCommit,
         seed,
+        simulated,
         housekeeping,
         unserved,
         pause,

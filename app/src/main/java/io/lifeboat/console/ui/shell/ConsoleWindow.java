@@ -64,6 +64,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -85,6 +87,7 @@ public final class ConsoleWindow implements Navigator {
   private final ViewContext context;
   private final I18n i18n;
   private final Display display;
+  private final BooleanProperty isSimulated = new SimpleBooleanProperty();
   private final MessageLine message = new MessageLine();
   private final StatusBand status;
   private final FooterView footer;
@@ -160,7 +163,7 @@ public final class ConsoleWindow implements Navigator {
             panels.registry(),
             display,
             appearance);
-    RoleMarks.apply(role, status, rail, body, i18n);
+    RoleMarks.apply(role, status, rail, body, isSimulated, i18n);
     presentation = new Presentation(context, root, body, cluster.recentFacts(), this::showMessage);
     ShowMeOffer showMe =
         new ShowMeOffer(
@@ -553,6 +556,7 @@ public final class ConsoleWindow implements Navigator {
     presentation.show(shown, headline, now);
     commands.onDrawn();
     footer.show(display.latest());
+    isSimulated.set(display.latest().run().simulated());
     overlays.tour().show(display.latest());
     panels.keepFreeNextToRing(overlays.tour().widthNeeded());
     display.lockReasonProperty().set(healing.isHealing() ? null : display.latest().lockReason());

@@ -9,6 +9,7 @@ import io.lifeboat.console.ui.shell.frame.NavigationRail;
 import io.lifeboat.console.ui.shell.replay.NotLiveBanner;
 import io.lifeboat.console.ui.shell.replay.RecordingOrigin;
 import io.lifeboat.console.ui.shell.status.StatusBand;
+import javafx.beans.value.ObservableValue;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 
@@ -29,7 +30,12 @@ final class RoleMarks {
   }
 
   static void apply(
-      WindowRole role, StatusBand band, NavigationRail rail, WindowBody body, I18n i18n) {
+      WindowRole role,
+      StatusBand band,
+      NavigationRail rail,
+      WindowBody body,
+      ObservableValue<Boolean> isSimulated,
+      I18n i18n) {
     switch (role) {
       case WindowRole.Operator _, WindowRole.Trainee _ -> {}
       case WindowRole.TeamMember _ ->
@@ -38,7 +44,7 @@ final class RoleMarks {
       case WindowRole.Instructor _ ->
           band.showRoleBadge("instructor-mark", InstructorMsg.MARK, MaterialDesignE.EYE_OUTLINE);
       case WindowRole.Viewer(_, RecordingOrigin origin) -> {
-        body.markNotLive(new NotLiveBanner(origin, i18n));
+        body.markNotLive(new NotLiveBanner(origin, isSimulated, i18n));
         rail.showHeading(origin.trainee() ? FrameMsg.SECTION_TRAINEE : FrameMsg.SECTION_RECORDED);
         band.hideFreeze();
       }

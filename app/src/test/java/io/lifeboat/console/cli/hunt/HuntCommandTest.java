@@ -55,7 +55,8 @@ class HuntCommandTest {
     assertThat(out.toString())
         .contains("starting at seed 7. Switched off: vote-guard.", "reproduced 5 of 5 times.")
         .contains(
-            "lifeboat run " + ShellQuoter.quote(file.toString()) + " --seed 7", "Findings: 1");
+            "lifeboat run " + ShellQuoter.quote(file.toString()) + " --seed 7 --time simulated",
+            "Findings: 1");
     Scenario scenario = ScenarioParser.load(file);
     assertThat(scenario.steps()).extracting(Step::word).containsExactly("switch");
     assertThat(scenario.description("zh")).contains("堆栈跟踪", "5 次中重现 5 次");

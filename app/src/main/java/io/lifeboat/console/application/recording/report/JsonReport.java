@@ -52,6 +52,9 @@ final class JsonReport {
     tree.put("electionTimeoutMs", report.last().electionTimeoutMs());
     tree.put("heartbeatMs", report.last().heartbeatMs());
     tree.put("seed", report.last().seed());
+    if (report.last().run().simulated()) {
+      tree.put("time", "simulated");
+    }
     tree.put("facts", report.completeness().facts());
     tree.put("factsMissing", report.completeness().missing());
     tree.put("end", kebabCase(report.completeness().end()));

@@ -94,6 +94,9 @@ record ReportFormatter(Messages messages) {
             report.nodes().size(),
             timestamp(report.recording().lengthMicros()),
             faults));
+    if (report.last().run().simulated()) {
+      said.add(get(ReportMsg.SUMMARY_SIMULATED));
+    }
     List<Failover> failovers = report.failovers();
     if (failovers.isEmpty()) {
       said.add(get(ReportMsg.SUMMARY_LEADERS_NONE));

@@ -34,6 +34,7 @@ final class NodeLifecycleReducer {
             f.heartbeatMs(),
             f.flushOnCommit(),
             f.seed(),
+            f.simulated(),
             false,
             false,
             null,
