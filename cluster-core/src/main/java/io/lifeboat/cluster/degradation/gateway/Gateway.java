@@ -9,6 +9,7 @@ import io.lifeboat.cluster.degradation.gateway.DueRequestCounter.OpenRequest;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
@@ -22,10 +23,11 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.cluster.model.Treatment;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -113,30 +115,15 @@ public final class Gateway {
       SerialExecutor timer,
       long timeoutMs,
       long unavailableAfterMs) {
-    this(
-        sessions,
-        staleReads,
-        facts,
-        timer,
-        timeoutMs,
-        unavailableAfterMs,
-        Clocks.of(timer.environment()));
-  }
-
-  Gateway(
-      Sessions sessions,
-      StaleReads staleReads,
-      FactSink facts,
-      ScheduledExecutorService timer,
-      long timeoutMs,
-      long unavailableAfterMs,
-      Clocks clocks) {
+    Environment environment = timer.environment();
     this.breaker =
-        new Breaker(clocks.wall(), view -> facts.offer(OBSERVER, new Fact.BreakerChanged(view)));
-    this.waitingRequests = new WaitingRequests(WaitingRequests.PATIENCE_MS, clocks.nanos());
-    this.capacity = new CapacityLimit(sessions, timer, clocks.nanos(), this::costOf);
+        new Breaker(
+            steadyClock(environment), view -> facts.offer(OBSERVER, new Fact.BreakerChanged(view)));
+    this.waitingRequests = new WaitingRequests(WaitingRequests.PATIENCE_MS, environment::nanoTime);
+    this.capacity = new CapacityLimit(sessions, timer, environment::nanoTime, this::costOf);
     this.replicaCapacity =
-        new CapacityLimit((read, _) -> staleReads.read(read), timer, clocks.nanos(), this::costOf);
+        new CapacityLimit(
+            (read, _) -> staleReads.read(read), timer, environment::nanoTime, this::costOf);
     this.impatient = new ImpatientClients(timer);
     this.direct = withLatencyMeasurement(capacity);
     this.staleReads = read -> SafeCalls.call(() -> replicaCapacity.submit(read, timeoutMs));
@@ -148,12 +135,18 @@ public final class Gateway {
             timer,
             timeoutMs,
             breaker,
-            clocks.nanos());
+            environment::nanoTime);
     this.facts = facts;
     this.dueRequests = new DueRequestCounter(facts);
     this.timeoutMs = timeoutMs;
     this.availability =
         new AvailabilityMonitor(fact -> facts.offer(OBSERVER, fact), unavailableAfterMs * 1_000);
+  }
+
+  /** An open breaker would stay open for as long as the system's wall clock is set back. */
+  private static InstantSource steadyClock(Environment environment) {
+    long origin = environment.nanoTime();
+    return () -> Instant.EPOCH.plusNanos(environment.nanoTime() - origin);
   }
 
   /**

@@ -3,7 +3,9 @@ package io.lifeboat.cluster.degradation.gateway;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -27,7 +29,11 @@ final class AskedSessions implements Gateway.Sessions {
   final List<Long> limitsMs = new ArrayList<>();
   private final Deque<CompletableFuture<OperationResult>> underWay = new ArrayDeque<>();
   private @Nullable Function<Operation, OperationResult> atOnce;
-  private long nanos = 1_000_000;
+  private final Environment environment;
+
+  AskedSessions(Environment environment) {
+    this.environment = environment;
+  }
 
   @Override
   public CompletableFuture<OperationResult> submit(Operation operation, long timeoutMs) {
@@ -64,15 +70,15 @@ final class AskedSessions implements Gateway.Sessions {
   }
 
   void passMs(long ms) {
-    nanos += TimeUnit.MILLISECONDS.toNanos(ms);
+    environment.spend(Duration.ofMillis(ms));
   }
 
   long nanos() {
-    return nanos;
+    return environment.nanoTime();
   }
 
   long millis() {
-    return TimeUnit.NANOSECONDS.toMillis(nanos);
+    return TimeUnit.NANOSECONDS.toMillis(nanos());
   }
 
   static OperationResult fail(OperationResult.Reason reason) {

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
 import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.ClassFigures;
@@ -19,7 +20,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,21 +53,15 @@ class EveryRequestEndsTest {
 
   /** A gateway, what is behind it, and what was asked of it. */
   private static final class Run implements FactSink {
-    final AskedSessions sessions = new AskedSessions();
-    final AskedSessions replicas = new AskedSessions();
-    final HandTimer timer = new HandTimer();
+    final Environment environment = Environment.simulated(1);
+    final AskedSessions sessions = new AskedSessions(environment);
+    final AskedSessions replicas = new AskedSessions(environment);
+    final SerialExecutor timer = environment.newExecutor("timer");
     final List<CompletableFuture<OperationResult>> asked = new ArrayList<>();
     final Map<Integer, Integer> ends = new LinkedHashMap<>();
     final List<Fact> told = new ArrayList<>();
     final Gateway gateway =
-        new Gateway(
-            sessions,
-            read -> replicas.submit(read, 500),
-            this,
-            timer,
-            TIMEOUT_MS,
-            250,
-            new Clocks(() -> Instant.ofEpochMilli(sessions.millis()), sessions::nanos));
+        new Gateway(sessions, read -> replicas.submit(read, 500), this, timer, TIMEOUT_MS, 250);
 
     void submit(RequestClass request) {
       int number = asked.size();
@@ -82,19 +77,21 @@ class EveryRequestEndsTest {
     }
 
     /** Until nothing is under way any more. */
-    void settle(OperationResult answer) throws Exception {
+    void settle(OperationResult answer) {
       gateway.setRules(GatewayRules.strict(table(request -> Treatment.FULL)));
+      if (!timer.isShutdown()) {
+        environment.join(CompletableFuture.runAsync(() -> {}, timer));
+      }
       for (int round = 0; round < 50; round++) {
         sessions.answerAll(answer);
         replicas.answerAll(new OperationResult.Stale(null, AskedSessions.N1, 0));
-        timer.runAll();
         sessions.passMs(TIMEOUT_MS / 10);
         gateway.expire();
       }
     }
 
     void close() {
-      timer.shutdownNow();
+      environment.close();
     }
 
     @Override
@@ -125,8 +122,7 @@ class EveryRequestEndsTest {
       @ForAll @IntRange(min = 1, max = 600) int steps,
       @ForAll boolean limits,
       @ForAll boolean retries,
-      @ForAll boolean closes)
-      throws Exception {
+      @ForAll boolean closes) {
     Random random = new Random(seed);
     Run run = new Run();
     run.gateway.configureLimits(limits, retries);
@@ -167,7 +163,7 @@ class EveryRequestEndsTest {
     }
   }
 
-  private static void step(Run run, Random random) throws Exception {
+  private static void step(Run run, Random random) {
     switch (random.nextInt(12)) {
       case 0 -> {
         DecisionTable table =
@@ -179,7 +175,11 @@ class EveryRequestEndsTest {
       case 1 -> run.gateway.configureLimits(random.nextBoolean(), random.nextBoolean());
       case 2 -> run.sessions.passMs(random.nextInt(2_500));
       case 3 -> run.gateway.expire();
-      case 4 -> run.timer.runAll();
+      case 4 -> {
+        // A timer that is held up runs retries after their deadline.
+        Duration stall = Duration.ofMillis(random.nextInt(2_500));
+        run.timer.execute(() -> run.environment.spend(stall));
+      }
       case 5 -> run.replicas.answerAll(new OperationResult.Stale(null, AskedSessions.N1, 0));
       case 6 -> {
         for (int i = random.nextInt(RequestDispatcher.IN_FLIGHT); i >= 0; i--) {
@@ -231,7 +231,7 @@ class EveryRequestEndsTest {
   }
 
   @Test
-  void completesRequestsWhenSubmissionFails() throws Exception {
+  void completesRequestsWhenSubmissionFails() {
     Run run = new Run();
     Gateway broken =
         new Gateway(
@@ -247,8 +247,7 @@ class EveryRequestEndsTest {
             run,
             run.timer,
             TIMEOUT_MS,
-            250,
-            new Clocks(() -> Instant.ofEpochMilli(0), run.sessions::nanos));
+            250);
     try {
       for (boolean limits : new boolean[] {true, false}) {
         broken.configureLimits(limits, false);
@@ -275,8 +274,8 @@ class EveryRequestEndsTest {
   @Test
   @Timeout(300)
   void completesRequestsUnderConcurrentLoad() throws Exception {
-    Run run = new Run();
-    try (ExecutorService answering = Executors.newFixedThreadPool(3);
+    try (SerialExecutor timer = Environment.system().newExecutor("timer");
+        ExecutorService answering = Executors.newFixedThreadPool(3);
         ExecutorService asking = Executors.newFixedThreadPool(4)) {
       Gateway gateway =
           new Gateway(
@@ -284,10 +283,9 @@ class EveryRequestEndsTest {
                   CompletableFuture.supplyAsync(() -> AskedSessions.OK, answering),
               read -> CompletableFuture.completedFuture(AskedSessions.NOT_KNOWN),
               new Unheard(),
-              run.timer,
+              timer,
               TIMEOUT_MS,
-              250,
-              Clocks.of(Environment.system()));
+              250);
       gateway.configureLimits(true, false);
       List<Future<Integer>> ended = new ArrayList<>();
       for (int thread = 0; thread < 4; thread++) {
@@ -310,8 +308,6 @@ class EveryRequestEndsTest {
       }
       assertThat(gateway.queueDepth()).isZero();
       Awaitility.await().until(() -> gateway.inFlightCount() == 0);
-    } finally {
-      run.close();
     }
   }
 

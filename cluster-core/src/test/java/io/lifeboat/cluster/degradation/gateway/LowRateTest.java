@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.RequestClass;
@@ -27,8 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LowRateTest {
   private static final int SECONDS = 60;
 
-  private final AskedSessions sessions = new AskedSessions();
-  private final HandTimer timer = new HandTimer();
+  private final Environment environment = Environment.simulated(1);
+  private final AskedSessions sessions = new AskedSessions(environment);
+  private final SerialExecutor timer = environment.newExecutor("timer");
   private final List<BreakerView> breakerNews = new ArrayList<>();
   private final Breaker breaker =
       new Breaker(() -> Instant.ofEpochMilli(sessions.millis()), breakerNews::add);
@@ -46,7 +49,7 @@ class LowRateTest {
 
   @AfterEach
   void stop() {
-    timer.shutdownNow();
+    environment.close();
   }
 
   @ParameterizedTest
@@ -99,17 +102,15 @@ class LowRateTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void everyRequestGetsAllAttemptsDuringLongOutage(int perSecond) throws Exception {
+  void everyRequestGetsAllAttemptsDuringLongOutage(int perSecond) {
     dispatch.configure(false, true);
     sessions.answerAtOnce(operation -> NO_LEADER);
     for (int i = 0; i < SECONDS * perSecond; i++) {
       sessions.sent.clear();
-      write();
-      while (timer.waiting() > 0) {
-        timer.runAll();
-      }
+      long next = sessions.millis() + 1_000 / perSecond;
+      environment.join(write());
       assertThat(sessions.sent).as("attempts of request %d", i).hasSize(4);
-      passMs(1_000 / perSecond);
+      passMs(next - sessions.millis());
     }
   }
 

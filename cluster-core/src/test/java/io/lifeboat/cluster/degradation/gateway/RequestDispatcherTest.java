@@ -12,11 +12,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
+import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.BreakerState;
 import io.lifeboat.cluster.model.BreakerView;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +31,9 @@ class RequestDispatcherTest {
   private static final long TIMEOUT_MS = 5_000;
   private static final long LONGEST_WAIT_MS = 4_000;
 
-  private final AskedSessions sessions = new AskedSessions();
-  private final HandTimer timer = new HandTimer();
+  private final Environment environment = Environment.simulated(1);
+  private final AskedSessions sessions = new AskedSessions(environment);
+  private final SerialExecutor timer = environment.newExecutor("timer");
   private final List<BreakerView> breakerNews = new ArrayList<>();
   private final Breaker breaker =
       new Breaker(() -> Instant.ofEpochMilli(sessions.millis()), breakerNews::add);
@@ -51,7 +55,7 @@ class RequestDispatcherTest {
 
   @AfterEach
   void stop() {
-    timer.shutdownNow();
+    environment.close();
   }
 
   // Order
@@ -189,7 +193,8 @@ class RequestDispatcherTest {
     assertThat(read).isCompletedWithValueMatching(OperationResult.Stale.class::isInstance);
 
     sessions.answer(NOT_KNOWN);
-    assertThat(timer.waiting()).isZero();
+    sessions.passMs(TIMEOUT_MS);
+    assertThat(sessions.sent).as("no retry").hasSize(1);
     assertThat(dispatch.inFlight()).isZero();
   }
 
@@ -231,40 +236,35 @@ class RequestDispatcherTest {
     CompletableFuture<OperationResult> write = write(CRITICAL, "w");
     sessions.answer(NOT_KNOWN);
     assertThat(write).isCompletedWithValue(NOT_KNOWN);
-    assertThat(timer.waiting()).isZero();
+    sessions.passMs(TIMEOUT_MS);
     assertThat(sessions.sent).hasSize(1);
   }
 
   @Test
-  void retriesWithBackoffUpToFourAttempts() throws Exception {
+  void retriesWithBackoffUpToFourAttempts() {
     dispatch.configure(true, true);
     CompletableFuture<OperationResult> write = write(NORMAL, "w");
     for (int attempt = 1; attempt < 4; attempt++) {
       sessions.answer(NO_LEADER);
       assertThat(write).isNotDone();
-      assertThat(timer.waiting()).isEqualTo(1);
-      timer.runAll();
+      assertThat(awaitRetryMs()).isBetween(25L << (attempt - 1), (75L << (attempt - 1)) + 1);
     }
     sessions.answer(NO_LEADER);
     assertThat(write).isCompletedWithValue(NO_LEADER);
     assertThat(sessions.sent).hasSize(4);
-    assertThat(timer.delaysMs).hasSize(3);
-    for (int i = 0; i < 3; i++) {
-      assertThat(timer.delaysMs.get(i)).isBetween(25L << i, 75L << i);
-    }
     assertThat(dispatch.budget().retryCount()).isEqualTo(3);
     assertThat(dispatch.inFlight()).isZero();
   }
 
   @Test
-  void retriesUnansweredReadRegardlessOfLimits() throws Exception {
+  void retriesUnansweredReadRegardlessOfLimits() {
     for (boolean limits : new boolean[] {true, false}) {
       dispatch.configure(limits, true);
       CompletableFuture<OperationResult> read = read(NORMAL, "r");
       assertThat(sessions.limitsMs).last().as("a slow answer counts").isEqualTo(TIMEOUT_MS);
       sessions.answer(NOT_KNOWN);
       assertThat(read).isNotDone();
-      timer.runAll();
+      awaitRetryMs();
       sessions.answer(OK);
       assertThat(read).isCompletedWithValue(OK);
     }
@@ -280,7 +280,7 @@ class RequestDispatcherTest {
   }
 
   @Test
-  void doesNotRetryAfterDeadline() throws Exception {
+  void doesNotRetryAfterDeadline() {
     dispatch.configure(true, true);
     CompletableFuture<OperationResult> hopeless = read(NORMAL, "hopeless");
     sessions.passMs(TIMEOUT_MS - 10);
@@ -289,10 +289,10 @@ class RequestDispatcherTest {
 
     CompletableFuture<OperationResult> late = read(NORMAL, "late");
     sessions.answer(NO_LEADER);
-    assertThat(timer.waiting()).isEqualTo(1);
-    sessions.passMs(TIMEOUT_MS);
+    assertThat(late).isNotDone();
+    timer.execute(() -> environment.spend(Duration.ofMillis(TIMEOUT_MS)));
     sessions.sent.clear();
-    timer.runAll();
+    sessions.passMs(2 * TIMEOUT_MS);
     assertThat(sessions.sent).isEmpty();
     assertThat(late).isCompletedWithValue(NO_LEADER);
   }
@@ -310,13 +310,17 @@ class RequestDispatcherTest {
       sessions.answer(fail(Reason.OVERLOADED));
     }
     long again = all.stream().filter(one -> !one.isDone()).count();
-    assertThat(again).isEqualTo(timer.waiting()).isEqualTo(dispatch.budget().retryCount());
+    assertThat(again).isEqualTo(dispatch.budget().retryCount());
     assertThat(again).isBetween((long) spare, (long) spare + enough / 10 + 1);
     assertThat(dispatch.budget().remaining()).isZero();
     assertThat(all)
         .filteredOn(CompletableFuture::isDone)
         .isNotEmpty()
         .allSatisfy(one -> assertThat(one).isCompletedWithValue(fail(Reason.OVERLOADED)));
+    sessions.answerAtOnce(_ -> OK);
+    sessions.sent.clear();
+    sessions.passMs(TIMEOUT_MS);
+    assertThat(sessions.sent).hasSize((int) again);
   }
 
   // The breaker
@@ -486,7 +490,7 @@ class RequestDispatcherTest {
   // The end
 
   @Test
-  void closeFailsAllWaitingRequests() throws Exception {
+  void closeFailsAllWaitingRequests() {
     dispatch.configure(true, true);
     CompletableFuture<OperationResult> backingOff = read(CRITICAL, "again");
     sessions.answer(NO_LEADER);
@@ -498,7 +502,7 @@ class RequestDispatcherTest {
     assertThat(queued).isCompletedWithValue(fail(Reason.CLOSED));
     assertThat(write(NORMAL, "later")).isCompletedWithValue(fail(Reason.CLOSED));
     sessions.sent.clear();
-    timer.runAll();
+    sessions.passMs(TIMEOUT_MS / 2);
     sessions.answerAll(NO_LEADER);
     assertThat(underWay).allSatisfy(one -> assertThat(one).isCompletedWithValue(NO_LEADER));
     assertThat(sessions.sent).isEmpty();
@@ -512,6 +516,15 @@ class RequestDispatcherTest {
     CompletableFuture<OperationResult> read = read(NORMAL, "r");
     sessions.answer(NO_LEADER);
     assertThat(read).isCompletedWithValue(NO_LEADER);
+  }
+
+  /** Returns the time until the next request is sent, rounded up. */
+  private long awaitRetryMs() {
+    long waitedMs = 0;
+    for (; sessions.underWay() == 0 && waitedMs < TIMEOUT_MS; waitedMs++) {
+      sessions.passMs(1);
+    }
+    return waitedMs;
   }
 
   private void openBreaker() {

@@ -12,6 +12,7 @@ import io.lifeboat.cluster.degradation.policy.PolicyFaultException;
 import io.lifeboat.cluster.degradation.policy.SampleHealth;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
 import io.lifeboat.cluster.model.DegradeSwitch;
@@ -22,12 +23,12 @@ import io.lifeboat.cluster.model.RequestMix;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The real gateway and a policy in front of a simulated cluster, on a simulated clock. */
@@ -74,7 +75,8 @@ final class SimulatedBurst implements FactSink {
   private final RequestMix mix;
   private final FixedCapacityCluster cluster;
   private final Gateway gateway;
-  private final HandTimer timer = new HandTimer();
+  private final Environment environment = Environment.simulated(1);
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
   private final Random random = new Random(1);
   private final QueuePeak queue = new QueuePeak();
   private final Hysteresis hysteresis = new Hysteresis(500);
@@ -87,45 +89,61 @@ final class SimulatedBurst implements FactSink {
     this.capacity = capacity;
     this.offered = offered;
     this.mix = mix;
-    FixedCapacityCluster simulated = new FixedCapacityCluster(capacity);
-    this.cluster = simulated;
+    this.cluster = new FixedCapacityCluster(capacity);
     this.gateway =
         new Gateway(
-            simulated,
+            cluster,
             read ->
                 CompletableFuture.completedFuture(
                     new OperationResult.Stale(null, AskedSessions.N1, 0)),
             this,
-            timer,
+            environment.newExecutor("timer"),
             5_000,
-            250,
-            new Clocks(
-                () -> Instant.ofEpochMilli(simulated.nowMs()),
-                () -> simulated.nowMs() * 1_000_000));
+            250);
   }
 
   SimulatedBurst run(Decider policy) throws Exception {
     gateway.configureLimits(true, true);
-    for (long now = 1; now <= END_MS; now++) {
-      boolean hasLeader = !killsLeader || now < KILL_AT_MS || now >= KILL_AT_MS + ELECTION_MS;
-      if (killsLeader && now == KILL_AT_MS + ELECTION_MS) {
-        gateway.onLeaderReady();
-      }
-      cluster.passMillisecond(hasLeader);
-      if (now % CLIENT_TICK_MS == 1) {
-        sendDueRequests();
-      }
-      if (now % (TICK_MS / 2) == 0) {
-        timer.runAll();
-        gateway.expire();
-        gateway.checkAvailability();
-      }
-      if (now % TICK_MS == 0) {
-        decide(policy, measure(hasLeader));
-      }
+    try (environment) {
+      environment
+          .newExecutor("load")
+          .scheduleAtFixedRate(() -> catchUp(policy), 1, 1, TimeUnit.MILLISECONDS);
+      environment.get(end);
     }
-    timer.shutdownNow();
     return this;
+  }
+
+  /** An executor leaves out the runs that it has missed. */
+  private void catchUp(Decider policy) {
+    try {
+      while (cluster.nowMs() < Math.min(END_MS, environment.nanoTime() / 1_000_000)) {
+        passMillisecond(policy);
+      }
+      if (cluster.nowMs() == END_MS) {
+        end.complete(null);
+      }
+    } catch (PolicyFaultException | RuntimeException e) {
+      end.completeExceptionally(e);
+    }
+  }
+
+  private void passMillisecond(Decider policy) throws PolicyFaultException {
+    long now = cluster.nowMs() + 1;
+    boolean hasLeader = !killsLeader || now < KILL_AT_MS || now >= KILL_AT_MS + ELECTION_MS;
+    if (killsLeader && now == KILL_AT_MS + ELECTION_MS) {
+      gateway.onLeaderReady();
+    }
+    cluster.passMillisecond(hasLeader);
+    if (now % CLIENT_TICK_MS == 1) {
+      sendDueRequests();
+    }
+    if (now % (TICK_MS / 2) == 0) {
+      gateway.expire();
+      gateway.checkAvailability();
+    }
+    if (now % TICK_MS == 0) {
+      decide(policy, measure(hasLeader));
+    }
   }
 
   /** The leader's answers during the burst, as a share of all that it could have given. */

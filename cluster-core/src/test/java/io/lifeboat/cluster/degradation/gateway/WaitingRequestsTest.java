@@ -8,6 +8,7 @@ import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class WaitingRequestsTest {
@@ -28,8 +30,14 @@ class WaitingRequestsTest {
       new RequestClass(RequestKind.LINEARIZABLE_READ, RequestPriority.NORMAL);
   private static final long PATIENCE_MS = 700;
 
-  private final AskedSessions sessions = new AskedSessions();
+  private final Environment environment = Environment.simulated(1);
+  private final AskedSessions sessions = new AskedSessions(environment);
   private final WaitingRequests holding = new WaitingRequests(PATIENCE_MS, sessions::nanos);
+
+  @AfterEach
+  void stop() {
+    environment.close();
+  }
 
   @Test
   void servesHeldRequestsOnceClassIsAllowed() {
