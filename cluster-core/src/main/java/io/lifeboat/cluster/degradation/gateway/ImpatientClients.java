@@ -1,13 +1,12 @@
 package io.lifeboat.cluster.degradation.gateway;
 
-import io.github.resilience4j.core.IntervalFunction;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.engine.OperationResult;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.RetryMode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,12 +20,11 @@ final class ImpatientClients {
   private static final long PATIENCE_MS = 1_000;
   private static final int MAX_ATTEMPTS = 4;
   private static final long FIRST_BACKOFF_MS = 500;
-  private static final IntervalFunction BACKOFF =
-      IntervalFunction.ofExponentialRandomBackoff(FIRST_BACKOFF_MS, 2);
   private static final OperationResult ABANDONED =
       new OperationResult.NotKnown(Explanation.NO_ANSWER_IN_MS.of(PATIENCE_MS));
 
-  private final ScheduledExecutorService timer;
+  private final SerialExecutor timer;
+  private final Backoff backoff;
 
   /** Its clock stands still, so that only requests earn retries. */
   private final RetryBudget budget = new RetryBudget(() -> 0);
@@ -36,8 +34,9 @@ final class ImpatientClients {
   private final AtomicInteger abandoned = new AtomicInteger();
   private volatile @Nullable RetryMode mode;
 
-  ImpatientClients(ScheduledExecutorService timer) {
+  ImpatientClients(SerialExecutor timer) {
     this.timer = timer;
+    this.backoff = new Backoff(FIRST_BACKOFF_MS, timer.environment());
   }
 
   /** Also applies to the open requests; null ends all retries. */
@@ -138,7 +137,7 @@ final class ImpatientClients {
         case null -> false;
         case NONE -> false;
         case EAGER -> trySchedule(this::send, 0);
-        case BUDGET -> budget.tryAcquire() && trySchedule(this::send, BACKOFF.apply(attempts));
+        case BUDGET -> budget.tryAcquire() && trySchedule(this::send, backoff.waitMs(attempts));
       };
     }
   }

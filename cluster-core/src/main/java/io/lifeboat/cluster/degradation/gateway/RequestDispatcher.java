@@ -2,11 +2,11 @@ package io.lifeboat.cluster.degradation.gateway;
 
 import io.github.resilience4j.bulkhead.Bulkhead;
 import io.github.resilience4j.bulkhead.BulkheadConfig;
-import io.github.resilience4j.core.IntervalFunction;
 import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -50,14 +49,12 @@ final class RequestDispatcher {
   private static final long LEADER_ONLY_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
   private static final long FIRST_BACKOFF_MS = 50;
-  private static final double BACKOFF_FACTOR = 2;
-  private static final double JITTER = 0.5;
   private static final int MAX_ATTEMPTS = 4;
 
   private final Gateway.Sessions sessions;
   private final Gateway.StaleReads staleReads;
   private final Predicate<RequestClass> isStaleNow;
-  private final ScheduledExecutorService timer;
+  private final SerialExecutor timer;
   private final long timeoutMs;
   private final Breaker breaker;
   private final LongSupplier nanoTime;
@@ -70,8 +67,7 @@ final class RequestDispatcher {
               .maxConcurrentCalls(IN_FLIGHT)
               .maxWaitDuration(Duration.ZERO)
               .build());
-  private final IntervalFunction backoff =
-      IntervalFunction.ofExponentialRandomBackoff(FIRST_BACKOFF_MS, BACKOFF_FACTOR, JITTER);
+  private final Backoff backoff;
 
   /**
    * @param isStaleNow whether replicas answer the reads of a class now, which then applies to
@@ -84,7 +80,7 @@ final class RequestDispatcher {
       Gateway.Sessions sessions,
       Gateway.StaleReads staleReads,
       Predicate<RequestClass> isStaleNow,
-      ScheduledExecutorService timer,
+      SerialExecutor timer,
       long timeoutMs,
       Breaker breaker,
       LongSupplier nanoTime) {
@@ -92,6 +88,7 @@ final class RequestDispatcher {
     this.staleReads = staleReads;
     this.isStaleNow = isStaleNow;
     this.timer = timer;
+    this.backoff = new Backoff(FIRST_BACKOFF_MS, timer.environment());
     this.timeoutMs = timeoutMs;
     this.breaker = breaker;
     this.nanoTime = nanoTime;
@@ -308,7 +305,7 @@ final class RequestDispatcher {
   }
 
   private boolean tryScheduleRetry(Job job, OperationResult result) {
-    long waitMs = backoff.apply(job.attempt);
+    long waitMs = backoff.waitMs(job.attempt);
     if (!hasRetries
         || job.result.isDone()
         || !isRetryable(job.operation, result)

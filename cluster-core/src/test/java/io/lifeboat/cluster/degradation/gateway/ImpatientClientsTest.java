@@ -4,40 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.engine.OperationResult;
 import io.lifeboat.cluster.engine.OperationResult.Reason;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RetryMode;
-import java.util.ArrayDeque;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ImpatientClientsTest {
   private static final OperationResult OK = new OperationResult.Ok(null, NodeId.of(1), 1);
 
-  private final Deque<Runnable> scheduled = new ArrayDeque<>();
-  private final List<Long> delaysMs = new ArrayList<>();
+  private final Environment environment = Environment.simulated(1);
   private final List<CompletableFuture<OperationResult>> attempts = new ArrayList<>();
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1) {
-        @Override
-        public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-          scheduled.add(task);
-          delaysMs.add(unit.toMillis(delay));
-          return super.schedule(() -> {}, 0, unit);
-        }
-      };
-  private final ImpatientClients clients = new ImpatientClients(timer);
+  private final List<Long> sentMs = new ArrayList<>();
+  private final ImpatientClients clients = new ImpatientClients(environment.newExecutor("timer"));
 
   @AfterEach
   void stop() {
-    timer.shutdownNow();
+    environment.close();
   }
 
   @Test
@@ -57,7 +46,7 @@ class ImpatientClientsTest {
     var _ = request(RetryMode.EAGER);
     letTimePass();
 
-    assertThat(delaysMs).containsExactly(1_000L, 0L, 1_000L, 0L, 1_000L, 0L, 1_000L);
+    assertThat(gapsMs()).hasSize(3).allSatisfy(gap -> assertThat(gap).isBetween(1_000L, 1_010L));
     assertThat(clients.drain()).isEqualTo(new AttemptFigures(3, 0, 4));
   }
 
@@ -69,7 +58,29 @@ class ImpatientClientsTest {
     }
 
     assertThat(attempts).hasSize(500 + 50 + RetryBudget.LEAST_PER_SECOND);
-    assertThat(delaysMs).doesNotContain(0L);
+    assertThat(gapsMs()).as("the patience and a backoff").allMatch(gap -> gap >= 1_250);
+  }
+
+  @Test
+  void seedDecidesBackoff() {
+    assertThat(timesOfAttempts(1))
+        .hasSize(4)
+        .isEqualTo(timesOfAttempts(1))
+        .isNotEqualTo(timesOfAttempts(2));
+  }
+
+  private static List<Long> timesOfAttempts(long seed) {
+    List<Long> times = new ArrayList<>();
+    try (Environment seeded = Environment.simulated(seed)) {
+      ImpatientClients impatient = new ImpatientClients(seeded.newExecutor("timer"));
+      impatient.setMode(RetryMode.BUDGET);
+      seeded.join(
+          impatient.request(() -> {
+            times.add(seeded.millis());
+            return new CompletableFuture<>();
+          }));
+    }
+    return times;
   }
 
   @Test
@@ -102,23 +113,27 @@ class ImpatientClientsTest {
 
   private CompletableFuture<OperationResult> secondAttempt() {
     CompletableFuture<OperationResult> result = request(RetryMode.EAGER);
-    while (attempts.size() < 2) {
-      scheduled.removeFirst().run();
-    }
+    environment.spend(Duration.ofMillis(1_500));
     return result;
   }
 
   private CompletableFuture<OperationResult> request(RetryMode mode) {
     clients.setMode(mode);
     return clients.request(() -> {
+      sentMs.add(environment.millis());
       attempts.add(new CompletableFuture<>());
       return attempts.getLast();
     });
   }
 
+  private List<Long> gapsMs() {
+    return IntStream.range(1, sentMs.size())
+        .mapToObj(i -> sentMs.get(i) - sentMs.get(i - 1))
+        .toList();
+  }
+
+  /** Long enough for all attempts of a request. */
   private void letTimePass() {
-    while (!scheduled.isEmpty()) {
-      scheduled.removeFirst().run();
-    }
+    environment.spend(Duration.ofMinutes(1));
   }
 }
