@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.console.ui.side.faults.HealingFixture;
 import io.lifeboat.console.ui.side.faults.OfferedFault;
 import java.util.stream.Stream;
@@ -19,20 +20,31 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 class EveryFaultEndsTest extends HealingFixture {
-  static Stream<Arguments> otherFaults() {
-    return onEachEngine(OfferedFault.elsewhere());
+  static Stream<Arguments> faultsOnThreads() {
+    return onEachEngine(OfferedFault.elsewhere(), HealingFixture::canBeSimulated);
   }
 
-  @ParameterizedTest
-  @MethodSource("otherFaults")
-  void otherFaultEnds(EngineKind engine, OfferedFault fault) throws Exception {
-    assertFaultEnds(engine, fault);
+  static Stream<Arguments> faultsOnEtcdOrProcesses() {
+    return onEachEngine(
+        OfferedFault.elsewhere(), (engine, fault) -> !canBeSimulated(engine, fault));
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("faultsOnThreads")
+  void healAllEndsFault(EngineKind engine, OfferedFault fault) throws Exception {
+    assertFaultEnds(engine, fault, TimeMode.SIMULATED);
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("faultsOnEtcdOrProcesses")
+  void healAllEndsFaultOnEtcdOrProcesses(EngineKind engine, OfferedFault fault) throws Exception {
+    assertFaultEnds(engine, fault, TimeMode.REAL);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"ATOMIX", "PAXOS"})
-  void disputeEnds(EngineKind engine) throws Exception {
-    start(config(engine).withSize(4));
+  void healAllEndsEvenSplitOfChecksums(EngineKind engine) throws Exception {
+    start(config(engine).withSize(4).withTime(TimeMode.SIMULATED));
     for (NodeId node : followers().limit(2).toList()) {
       run(new NemesisCommand.ApplyWrongly(node, true, "ledger"));
     }

@@ -15,6 +15,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.ParallelPlays;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -23,52 +24,56 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Follows the plan of recovery out of seeded mixtures of faults and of an operator's own work. */
 @Tag("slow")
-@Tag("exclusive")
-@Timeout(value = 3, unit = TimeUnit.HOURS)
+@Timeout(600)
 class FollowedPlanTest {
   private static final Logger LOG = LoggerFactory.getLogger(FollowedPlanTest.class);
   private static final long FIRST_SEED = Long.getLong("plan.firstSeed", 1);
 
   @TempDir private Path directory;
 
-  @Test
-  void planLeadsBackToHealthOnRaftAndPaxos() {
-    followAll(
-        Integer.getInteger("plan.states", 18),
-        seed -> seed % 2 == 0 ? EngineKind.PAXOS : EngineKind.ATOMIX);
+  static LongStream seedsOfRaftAndPaxos() {
+    return seeds(Integer.getInteger("plan.states", 18));
   }
 
-  @Test
-  void planLeadsBackToHealthOnEtcd() {
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seedsOfRaftAndPaxos")
+  void planRestoresHealthOnRaftAndPaxos(long seed) throws IOException {
+    follow(seed, seed % 2 == 0 ? EngineKind.PAXOS : EngineKind.ATOMIX);
+  }
+
+  @TestFactory
+  @Tag("exclusive")
+  Stream<DynamicTest> planRestoresHealthOnEtcd() {
     assumeTrue(
         CommandSupport.of(EngineKind.ETCD).unavailableReason().isEmpty(), "etcd is not installed");
-    followAll(Integer.getInteger("plan.etcdStates", 6), _ -> EngineKind.ETCD);
+    return ParallelPlays.start(
+        seeds(Integer.getInteger("plan.etcdStates", 6))
+            .mapToObj(seed ->
+                DynamicTest.dynamicTest("seed " + seed, () -> follow(seed, EngineKind.ETCD))));
   }
 
   @Test
-  void repairBeforeQuorumIsFound() throws IOException {
+  void detectsPlanThatRepairsBeforeQuorum() throws IOException {
     try (ProbedCluster cluster =
-            new ProbedCluster(ClusterConfig.defaults(1).withSize(3), directory);
-        SeededOperator operator = new SeededOperator(cluster, new Random(1))) {
+        new ProbedCluster(ClusterConfig.defaults(1).withSize(3), directory)) {
+      SeededOperator operator = new SeededOperator(cluster, new Random(1));
       cluster.start();
       operator.give(ChangeState.ofPrice(NodeId.of(1), false));
       operator.give(new KillNode(NodeId.of(2), 0));
@@ -84,10 +89,10 @@ class FollowedPlanTest {
   }
 
   @Test
-  void slowNodeThatCountsAsReserveIsFound() throws IOException {
+  void detectsMarginThatCountsSlowNode() throws IOException {
     try (ProbedCluster cluster =
-            new ProbedCluster(ClusterConfig.defaults(1).withSize(3), directory);
-        SeededOperator operator = new SeededOperator(cluster, new Random(1))) {
+        new ProbedCluster(ClusterConfig.defaults(1).withSize(3), directory)) {
+      SeededOperator operator = new SeededOperator(cluster, new Random(1));
       cluster.start();
       NodeId leader = Objects.requireNonNull(cluster.state().service().leader());
       operator.give(new SlowDisk(NodeId.of(leader.number() % 3 + 1), 5_000, 0));
@@ -106,25 +111,14 @@ class FollowedPlanTest {
         : Reserve.marginOf(state);
   }
 
-  private void followAll(int count, LongFunction<EngineKind> engines) {
+  private static LongStream seeds(int count) {
     String listed = System.getProperty("plan.seeds");
-    LongStream seeds =
-        listed == null
-            ? LongStream.range(FIRST_SEED, FIRST_SEED + count)
-            : Stream.of(listed.split(",", -1)).mapToLong(Long::parseLong);
-    try (ExecutorService pool =
-        Executors.newFixedThreadPool(Integer.getInteger("plan.atOnce", 3))) {
-      List<CompletableFuture<Optional<String>>> runs =
-          seeds
-              .mapToObj(seed ->
-                  CompletableFuture.supplyAsync(() -> follow(seed, engines.apply(seed)), pool))
-              .toList();
-      assertThat(runs.stream().flatMap(run -> run.join().stream()).toList()).isEmpty();
-    }
+    return listed == null
+        ? LongStream.range(FIRST_SEED, FIRST_SEED + count)
+        : Stream.of(listed.split(",", -1)).mapToLong(Long::parseLong);
   }
 
-  /** Returns what went wrong. */
-  private Optional<String> follow(long seed, EngineKind engine) {
+  private void follow(long seed, EngineKind engine) throws IOException {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     boolean isOld = random.nextBoolean();
     ClusterConfig config =
@@ -138,8 +132,9 @@ class FollowedPlanTest {
         "seed %d, %s, %d nodes, %s, %s"
             .formatted(
                 seed, engine, config.nodes().size(), config.tolerance(), isOld ? "old" : "young");
-    try (ProbedCluster cluster = new ProbedCluster(config, directory.resolve("s" + seed));
-        SeededOperator operator = new SeededOperator(cluster, random)) {
+    try (ProbedCluster cluster = new ProbedCluster(config, directory.resolve("s" + seed))) {
+      SeededOperator operator = new SeededOperator(cluster, random);
+      cluster.note(name);
       cluster.start();
       if (isOld) {
         operator.age();
@@ -162,11 +157,7 @@ class FollowedPlanTest {
         }
       }
       follower.followToEnd();
-      LOG.warn("Passed: {}\n  {}", name, cluster.story());
-      return Optional.empty();
-    } catch (AssertionError | IOException | RuntimeException e) {
-      LOG.warn("Failed: {}: {}", name, e.toString());
-      return Optional.of(name + ": " + e);
+      LOG.warn("Passed: {}", cluster.story());
     }
   }
 }

@@ -7,8 +7,12 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
 import io.lifeboat.cluster.command.OperatorCommand.LocalRead;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.Poller;
 import io.lifeboat.console.application.etcd.EtcdTerminal;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
@@ -27,14 +31,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A real cluster with a terminal. It is judged by writing keys and reading them from the replicas.
- */
+/** A cluster with a terminal. It is judged by writing keys and reading them from the replicas. */
 final class ProbedCluster implements AutoCloseable {
   static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -42,6 +44,7 @@ final class ProbedCluster implements AutoCloseable {
   final ClusterConfig config;
   final List<String> acknowledged = new ArrayList<>();
   private final EmbeddedCluster cluster;
+  private final Environment environment;
   private final ConsoleStore store;
   private final Path home;
   private final TerminalSocket socket;
@@ -49,13 +52,20 @@ final class ProbedCluster implements AutoCloseable {
   private final List<String> story = new ArrayList<>();
   private int keyCount;
 
-  /** An unquoted path to its files would name the folder "lab" next to them. */
+  /**
+   * Only etcd runs in real time, and only its lines name files. An unquoted path to them would name
+   * the folder "lab" next to them.
+   */
   ProbedCluster(ClusterConfig config, Path home) throws IOException {
-    this.config = config.withDataDirectory(home.resolve("lab 实验"));
+    this.config =
+        config.engine().isExternal()
+            ? config.withDataDirectory(home.resolve("lab 实验"))
+            : config.withTime(TimeMode.SIMULATED);
     this.home = home;
     Files.createDirectories(home.resolve("lab"));
     proxy.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     cluster = new EmbeddedCluster(this.config);
+    environment = cluster.environment();
     store = ConsoleStore.of(cluster);
     socket =
         new TerminalService(cluster, store, () -> TerminalService.Restriction.NONE)
@@ -63,7 +73,7 @@ final class ProbedCluster implements AutoCloseable {
   }
 
   void start() {
-    cluster.start().toCompletableFuture().join();
+    environment.join(cluster.start());
     require("the start", () -> run(new ClientWrite("price", "100")) instanceof Outcome.Ok);
     requireReplicas("the start", config.nodes(), config.size());
   }
@@ -73,26 +83,32 @@ final class ProbedCluster implements AutoCloseable {
   }
 
   Outcome run(Command command) {
-    var submission = cluster.submit(command);
-    Outcome outcome = submission.outcome().toCompletableFuture().join();
-    require(
-        "the outcome is reported",
-        () ->
-            state().commands().stream()
-                .anyMatch(each -> each.id().equals(submission.id()) && each.outcome() != null));
+    Submission submission = cluster.submit(command);
+    Outcome outcome = environment.join(submission.outcome());
+    Predicate<ConsoleState> isReported =
+        state ->
+            state.commands().stream()
+                .anyMatch(each -> each.id().equals(submission.id()) && each.outcome() != null);
+    store.await(isReported, LIMIT);
+    if (!isReported.test(state())) {
+      throw failure("the outcome is reported");
+    }
     return outcome;
   }
 
   /** Returns whether an outside client is served. */
   boolean send(ClientRequest request) {
-    ClientAnswer answer = cluster.send(request).toCompletableFuture().join();
+    ClientAnswer answer = environment.join(cluster.send(request));
     if (!(answer instanceof ClientAnswer.Served)) {
       note("  " + answer);
     }
     return answer instanceof ClientAnswer.Served;
   }
 
-  /** Runs the lines in a new terminal. Returns whether all of them have worked. */
+  /**
+   * Runs the lines in a new terminal. Returns whether all of them have worked. Simulated time
+   * passes only while the console waits for one of their commands.
+   */
   boolean paste(List<String> lines) {
     lines.forEach(line -> note("  $ " + line));
     // The terminal has no variable of the cluster, and a proxy that refuses every connection.
@@ -154,14 +170,9 @@ final class ProbedCluster implements AutoCloseable {
         : "no answer of " + node;
   }
 
-  /** Awaitility would let only one of the clusters wait at a time, and cannot be nested. */
   void require(String claim, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    for (long pauseMs = 1; !condition.getAsBoolean(); pauseMs = Math.min(200, 2 * pauseMs)) {
-      if (System.nanoTime() > deadline) {
-        throw failure(claim);
-      }
-      LockSupport.parkNanos(Duration.ofMillis(pauseMs).toNanos());
+    if (!new Poller(environment, LIMIT).poll(condition)) {
+      throw failure(claim);
     }
   }
 

@@ -29,13 +29,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 
 /** What an operator may have done to a cluster before asking what to do. */
-final class SeededOperator implements AutoCloseable {
-  /** The heap has room for one full store. */
-  private static final Semaphore FULL_STORES = new Semaphore(1);
-
+final class SeededOperator {
   private static final String LOAD_VARIABLES = "eval \"$(lifeboat env --plain)\"";
   private static final String ETCDCTL = "etcdctl --endpoints=$N1_CLIENT ";
 
@@ -112,7 +108,6 @@ final class SeededOperator implements AutoCloseable {
   }
 
   private void fillStore() {
-    FULL_STORES.acquireUninterruptibly();
     cluster.note("done: fill the store");
     String value = "x".repeat(60_000);
     do {
@@ -165,13 +160,6 @@ final class SeededOperator implements AutoCloseable {
   private void type(String... lines) {
     if (!cluster.paste(List.of(LOAD_VARIABLES, String.join("\n", lines)))) {
       throw cluster.failure("the operator's own lines work");
-    }
-  }
-
-  @Override
-  public void close() {
-    if (bigKeys > 0) {
-      FULL_STORES.release();
     }
   }
 }

@@ -2,24 +2,27 @@ package io.lifeboat.console.ui.side.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.linesOf;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandSupport;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.Poller;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
@@ -37,6 +40,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -46,7 +50,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.Arguments;
 
-/** A real cluster for tests that inject a fault, wait for its effect, and run Heal all. */
+/** A cluster for tests that inject a fault, wait for its effect, and run Heal all. */
 @Timeout(400)
 public abstract class HealingFixture {
   private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -54,11 +58,14 @@ public abstract class HealingFixture {
   @TempDir private Path etcdDirectory;
   private EmbeddedCluster cluster;
   private ConsoleStore store;
+  private Environment environment;
 
   /** {@code -Dfaults='ETCD form.*'} selects cases. */
-  protected static Stream<Arguments> onEachEngine(Stream<OfferedFault> faults) {
+  protected static Stream<Arguments> onEachEngine(
+      Stream<OfferedFault> faults, BiPredicate<EngineKind, OfferedFault> isWanted) {
     return faults.flatMap(fault ->
         Stream.of(EngineKind.values())
+            .filter(engine -> isWanted.test(engine, fault))
             .filter(engine -> (engine + " " + fault).matches(System.getProperty("faults", ".*")))
             .map(engine -> Arguments.of(engine, fault)));
   }
@@ -71,8 +78,15 @@ public abstract class HealingFixture {
     }
   }
 
-  protected void assertFaultEnds(EngineKind engine, OfferedFault fault) throws Exception {
-    start(fault.setUp().apply(config(engine)));
+  protected static boolean canBeSimulated(EngineKind engine, OfferedFault fault) {
+    ClusterConfig config = fault.setUp().apply(config(engine));
+    return NotOffered.time(TimeMode.SIMULATED, engine, config.hosting().placement(), false)
+        .isEmpty();
+  }
+
+  protected void assertFaultEnds(EngineKind engine, OfferedFault fault, TimeMode time)
+      throws Exception {
+    start(fault.setUp().apply(config(engine)).withTime(time));
     inject(fault.commands());
     awaitEnd(healAll());
   }
@@ -82,7 +96,6 @@ public abstract class HealingFixture {
   }
 
   protected static ClusterConfig config(EngineKind engine) {
-    assumeTrue(CommandSupport.of(engine).unavailableReason().isEmpty(), "etcd is not installed");
     return ClusterConfig.defaults(7)
         .withTolerance(ToleranceLevel.MEDIUM)
         .withSize(5)
@@ -91,11 +104,14 @@ public abstract class HealingFixture {
   }
 
   protected void start(ClusterConfig config) throws Exception {
+    assumeTrue(
+        CommandSupport.of(config.engine()).unavailableReason().isEmpty(), "etcd is not installed");
     cluster =
         new EmbeddedCluster(
             config.engine().isExternal() ? config.withDataDirectory(etcdDirectory) : config);
     store = ConsoleStore.of(cluster);
-    cluster.start().toCompletableFuture().get();
+    environment = cluster.environment();
+    environment.get(cluster.start());
     // A majority already serves, but a fault of a node that is still starting would be skipped.
     awaitState(
         "all nodes",
@@ -139,12 +155,12 @@ public abstract class HealingFixture {
       run(new OperatorCommand.ClientWrite("large", "x".repeat(30_000)));
     }
     // Some engines compact only by themselves.
-    cluster.submit(new OperatorCommand.CompactLog(node)).outcome().toCompletableFuture().get();
+    environment.get(cluster.submit(new OperatorCommand.CompactLog(node)).outcome());
   }
 
   protected void run(Command command) throws Exception {
     Submission submission = cluster.submit(command);
-    assertThat(submission.outcome().toCompletableFuture().get())
+    assertThat(environment.get(submission.outcome()))
         .as(this::etcdPeerStatus)
         .isNotInstanceOf(Outcome.Fail.class);
     awaitState(
@@ -173,11 +189,11 @@ public abstract class HealingFixture {
             "",
             false,
             (command, now) -> CommandService.checkWithAllRights(command, now).isAllowed(),
-            System.nanoTime());
+            environment.nanoTime());
     awaitState(
         "the end of Heal all",
         state -> {
-          healing.nextCommands(state, System.nanoTime()).forEach(cluster::submit);
+          healing.nextCommands(state, environment.nanoTime()).forEach(cluster::submit);
           return healing.isFinished();
         });
     return healing;
@@ -185,8 +201,7 @@ public abstract class HealingFixture {
 
   protected void awaitEnd(HealingProcedure healing) {
     long written = WriteCount.of(store.latest()).orElseThrow().written();
-    await()
-        .atMost(LIMIT)
+    new Poller(environment, LIMIT)
         .untilAsserted(() -> {
           ConsoleState state = store.latest();
           String report = english(healing.headline(state, 0).sentence());
@@ -196,9 +211,9 @@ public abstract class HealingFixture {
   }
 
   protected ConsoleState awaitState(String what, Predicate<ConsoleState> condition) {
-    // Awaitility would print the whole state.
     AtomicReference<ConsoleState> seen = new AtomicReference<>();
-    await(what).atMost(LIMIT).until(() -> condition.test(seen.updateAndGet(old -> store.latest())));
+    new Poller(environment, LIMIT)
+        .until(what, () -> condition.test(seen.updateAndGet(old -> store.latest())));
     return Objects.requireNonNull(seen.get());
   }
 

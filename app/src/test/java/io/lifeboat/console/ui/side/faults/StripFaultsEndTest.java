@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -28,13 +29,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("integration")
 class StripFaultsEndTest extends HealingFixture {
   static Stream<Arguments> stripFaults() {
-    return onEachEngine(OfferedFault.onStrip());
+    return onEachEngine(OfferedFault.onStrip(), (_, _) -> true);
   }
 
   @ParameterizedTest
   @MethodSource("stripFaults")
   void stripFaultEnds(EngineKind engine, OfferedFault fault) throws Exception {
-    assertFaultEnds(engine, fault);
+    assertFaultEnds(engine, fault, TimeMode.REAL);
   }
 
   @Test
