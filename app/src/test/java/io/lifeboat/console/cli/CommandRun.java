@@ -31,8 +31,4 @@ public record CommandRun(List<String> arguments, int code, String output) {
     assertThat(run.code()).as(run.output()).isZero();
     return run.output();
   }
-
-  CommandRun again() {
-    return of(arguments.toArray(String[]::new));
-  }
 }

@@ -3,10 +3,11 @@ package io.lifeboat.cluster.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.checker.Verdict;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import java.util.List;
 
-/** Short seeded scenarios with lost leaders, partitions and crashes, on real clusters. */
+/** Short seeded scenarios with lost leaders, partitions and crashes. */
 final class Campaign {
   static final String LEADER_LOSS =
       """
@@ -40,10 +41,11 @@ final class Campaign {
   }
 
   /** Runs the scenario, whose checks must hold. */
-  static ScenarioReport hold(Scenario scenario, long seed) throws InterruptedException {
+  static ScenarioReport hold(Scenario scenario, long seed, TimeMode time)
+      throws InterruptedException {
     ScenarioReport report =
         new ScenarioRunner(EmbeddedCluster::new, RunLimits.DEFAULT)
-            .run(scenario, seed, record -> {});
+            .run(scenario, scenario.config(seed).withTime(time), record -> {});
     assertThat(report.verdict())
         .as("seed %d: %s %s", seed, report.obstacle(), report.checks())
         .isEqualTo(Verdict.HOLDS);

@@ -8,18 +8,18 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.TimeMode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +31,10 @@ class PaxosScenarioTest {
   @Test
   void replacesLostLeaderAndRunsPaxosSafetyCheck() throws Exception {
     ScenarioReport report =
-        Campaign.hold(Campaign.scenario(Campaign.LEADER_LOSS).withAlgorithm(Algorithm.PAXOS), 7);
+        Campaign.hold(
+            Campaign.scenario(Campaign.LEADER_LOSS).withAlgorithm(Algorithm.PAXOS),
+            7,
+            TimeMode.SIMULATED);
     assertThat(report.algorithm()).isEqualTo("paxos");
     assertThat(report.checks())
         .extracting(CheckResult::name)
@@ -51,24 +54,17 @@ class PaxosScenarioTest {
     assertThat(step.notOfferedBy(EngineKind.ATOMIX, Placement.THREADS)).isEmpty();
   }
 
-  @Test
+  static IntStream seeds() {
+    return IntStream.rangeClosed(1, 100);
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
   @Tag("slow")
-  void losesNoDataIn100Runs() throws Exception {
-    List<Callable<ScenarioReport>> runs = new ArrayList<>();
-    for (int i = 1; i <= 100; i++) {
-      int seed = i;
-      Scenario scenario =
-          Campaign.scenario(Campaign.STEPS.get(i % Campaign.STEPS.size()))
-              .withAlgorithm(Algorithm.PAXOS);
-      runs.add(() -> Campaign.hold(scenario, seed));
-    }
-    long writes = 0;
-    try (ExecutorService pool = Executors.newFixedThreadPool(5)) {
-      for (Future<ScenarioReport> run : pool.invokeAll(runs)) {
-        writes += run.get().operations().acknowledgedWrites();
-      }
-    }
-    LOG.warn("seeds 1 to 100: {} acknowledged writes, none lost", writes);
+  void losesNoAcknowledgedWrite(int seed) throws Exception {
+    Scenario scenario = Campaign.scenario(Campaign.STEPS.get(seed % Campaign.STEPS.size()));
+
+    Campaign.hold(scenario.withAlgorithm(Algorithm.PAXOS), seed, TimeMode.SIMULATED);
   }
 
   @Test
@@ -81,7 +77,7 @@ class PaxosScenarioTest {
         times
             .computeIfAbsent(algorithm, each -> new ArrayList<>())
             .add(
-                Campaign.hold(silent.withAlgorithm(algorithm), seed)
+                Campaign.hold(silent.withAlgorithm(algorithm), seed, TimeMode.REAL)
                     .failovers()
                     .getFirst()
                     .firstClientSuccessMs());

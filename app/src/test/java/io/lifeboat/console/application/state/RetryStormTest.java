@@ -15,9 +15,11 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.RetryMode;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.Poller;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import java.time.Duration;
@@ -26,7 +28,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,9 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Impatient clients on real clusters, side by side. {@code -Dstorm.runs=5} repeats each comparison.
- */
+/** Impatient clients in simulated time. {@code -Dstorm.runs=5} plays five seeds. */
 @Tag("slow")
 @Timeout(300)
 class RetryStormTest {
@@ -53,33 +52,43 @@ class RetryStormTest {
 
   @ParameterizedTest
   @MethodSource("runs")
-  void onlyEagerRetriesAtLowOutliveLostQuorum(EngineKind engine, long seed) {
-    ClusterConfig low = config(engine, seed, ToleranceLevel.LOW);
-    try (Service eager = new Service(low);
-        Service budget = new Service(low);
-        Service medium = new Service(config(engine, seed, ToleranceLevel.MEDIUM))) {
-      long eagerBack = eager.offer(0.8, RetryMode.EAGER).loseQuorum();
-      long budgetBack = budget.offer(0.8, RetryMode.BUDGET).loseQuorum();
-      long mediumBack = medium.offer(0.8, RetryMode.EAGER).loseQuorum();
+  void eagerRetriesKeepServiceDownAfterQuorumReturns(EngineKind engine, long seed) {
+    try (Service service = new Service(config(engine, seed, ToleranceLevel.LOW))) {
+      RequestCounts counts =
+          service.offer(0.8, RetryMode.EAGER).requestsLongAfterLostQuorum().counts();
 
-      double ofEager = eager.requestsFrom(eagerBack + 30 * SECOND).counts().answeredPercent();
-      double ofBudget = budget.requestsFrom(budgetBack + 30 * SECOND).counts().answeredPercent();
-      double critical =
-          medium
-              .requestsFrom(mediumBack + 30 * SECOND)
+      LOG.warn("{}, seed {}: eager {} %", engine, seed, counts.answeredPercent());
+      assertThat(counts.answeredPercent()).isLessThan(20);
+      assertThat(counts.due()).as("each request once").isLessThan(4 * 260);
+      service.assertNothingLost();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void retryBudgetLetsServiceRecover(EngineKind engine, long seed) {
+    try (Service service = new Service(config(engine, seed, ToleranceLevel.LOW))) {
+      RequestCounts counts =
+          service.offer(0.8, RetryMode.BUDGET).requestsLongAfterLostQuorum().counts();
+
+      LOG.warn("{}, seed {}: budget {} %", engine, seed, counts.answeredPercent());
+      assertThat(counts.answeredPercent()).isGreaterThan(95);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void mediumToleranceServesCriticalRequestsDespiteEagerRetries(EngineKind engine, long seed) {
+    try (Service service = new Service(config(engine, seed, ToleranceLevel.MEDIUM))) {
+      RequestCounts counts =
+          service
+              .offer(0.8, RetryMode.EAGER)
+              .requestsLongAfterLostQuorum()
               .only(RequestPriority.CRITICAL)
-              .counts()
-              .answeredPercent();
-      LOG.warn(
-          "{}, seed {}: eager {} %, budget {} %, Medium {} %",
-          engine, seed, ofEager, ofBudget, critical);
-      assertThat(ofEager).isLessThan(20);
-      assertThat(ofBudget).isGreaterThan(95);
-      assertThat(critical).isGreaterThanOrEqualTo(99);
-      assertThat(eager.requestsFrom(eagerBack + 30 * SECOND).counts().due())
-          .as("each request once")
-          .isLessThan(4 * 260);
-      eager.assertNothingLost();
+              .counts();
+
+      LOG.warn("{}, seed {}: Medium {} %", engine, seed, counts.answeredPercent());
+      assertThat(counts.answeredPercent()).isGreaterThanOrEqualTo(99);
     }
   }
 
@@ -103,6 +112,7 @@ class RetryStormTest {
   private static ClusterConfig config(EngineKind engine, long seed, ToleranceLevel tolerance) {
     return ClusterConfig.defaults(seed)
         .withTolerance(tolerance)
+        .withTime(TimeMode.SIMULATED)
         .withSize(3)
         .withEngine(engine)
         .withPolicy(BuiltInPolicies.find("conservative").orElseThrow());
@@ -126,13 +136,15 @@ class RetryStormTest {
       return this;
     }
 
-    /** Returns when the quorum was back. */
-    long loseQuorum() {
+    /**
+     * Loses the quorum for three seconds, and returns requests from 30 seconds after its return.
+     */
+    Requests requestsLongAfterLostQuorum() {
       submit(new NemesisCommand.KillNode(NodeId.of(1), 3_000));
       submit(new NemesisCommand.KillNode(NodeId.of(2), 3_000));
       await(state -> state.service().margin() < 0);
       await(state -> state.service().margin() >= 0);
-      return store.latest().nowMicros();
+      return requestsFrom(store.latest().nowMicros() + 30 * SECOND);
     }
 
     long countLossesOfStall() {
@@ -149,7 +161,7 @@ class RetryStormTest {
     }
 
     /** The requests of four seconds, once they have ended. */
-    Requests requestsFrom(long from) {
+    private Requests requestsFrom(long from) {
       long to = from + 4 * SECOND;
       await(state ->
           state.nowMicros() > to + SECOND
@@ -159,18 +171,19 @@ class RetryStormTest {
 
     void assertNothingLost() {
       submit(new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
-      WriteAudit audit = cluster.auditWrites().toCompletableFuture().join();
+      WriteAudit audit = cluster.environment().join(cluster.auditWrites());
       assertThat(audit.acknowledged()).isPositive();
       assertThat(audit.details()).isEmpty();
     }
 
     private void submit(Command command) {
-      assertThat(cluster.submit(command).outcome().toCompletableFuture().join())
+      assertThat(cluster.environment().join(cluster.submit(command).outcome()))
           .isInstanceOf(Outcome.Ok.class);
     }
 
     private void await(Predicate<ConsoleState> condition) {
-      Awaitility.await().atMost(Duration.ofSeconds(90)).until(() -> condition.test(store.latest()));
+      new Poller(cluster.environment(), Duration.ofSeconds(90))
+          .until("the state", () -> condition.test(store.latest()));
     }
 
     @Override
