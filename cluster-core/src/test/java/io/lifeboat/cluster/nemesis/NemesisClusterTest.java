@@ -3,11 +3,13 @@ package io.lifeboat.cluster.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FaultKind;
@@ -19,21 +21,20 @@ import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** One telling run for each family of faults, on a real cluster. */
+/** One telling run for each family of faults. */
 @Timeout(300)
 @Tag("integration")
 class NemesisClusterTest {
@@ -42,11 +43,10 @@ class NemesisClusterTest {
   private EmbeddedCluster cluster;
   private FactWatch watch;
 
-  @BeforeEach
-  void start() throws Exception {
-    cluster = new EmbeddedCluster(ClusterConfig.defaults(SEED));
+  private void start(TimeMode time) throws Exception {
+    cluster = new EmbeddedCluster(ClusterConfig.defaults(SEED).withTime(time));
     watch = new FactWatch(cluster);
-    cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    cluster.environment().get(cluster.start());
     Fact.LeaderReady leader = watch.awaitLeaderAfter(0);
     watch.await(Fact.FirstWriteAcknowledged.class, ack -> ack.term() == leader.term());
   }
@@ -56,8 +56,11 @@ class NemesisClusterTest {
     cluster.close();
   }
 
-  private Outcome ask(Command command) throws Exception {
-    return cluster.submit(command).outcome().toCompletableFuture().get(60, TimeUnit.SECONDS);
+  private Outcome ask(Command command) {
+    Environment environment = cluster.environment();
+    return environment.join(
+        environment.orTimeout(
+            cluster.submit(command).outcome().toCompletableFuture(), Duration.ofMinutes(1)));
   }
 
   private void must(Command command) throws Exception {
@@ -74,13 +77,14 @@ class NemesisClusterTest {
 
   private void nothingIsLost() throws Exception {
     must(new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
-    WriteAudit audit = cluster.auditWrites().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    WriteAudit audit = cluster.environment().get(cluster.auditWrites());
     assertThat(audit.acknowledged()).isPositive();
     assertThat(audit.lost() + audit.doubled() + audit.unreadable()).as("%s", audit).isZero();
   }
 
   @Test
   void verifiesAndRevertsDelayLossAndDuplicationFaults() throws Exception {
+    start(TimeMode.REAL);
     NodeId leader = leader().node();
     NodeId other = FactWatch.otherThan(leader, 5);
     Set<Link> both = LinkShapes.between(Set.of(leader), Set.of(other));
@@ -126,6 +130,7 @@ class NemesisClusterTest {
 
   @Test
   void listsHeldMessagesAndManuallyReleasesDropsOrIntercepts() throws Exception {
+    start(TimeMode.REAL);
     NodeId leader = leader().node();
     NodeId other = FactWatch.otherThan(leader, 5);
     Set<Link> link = Set.of(new Link(leader, other));
@@ -170,6 +175,7 @@ class NemesisClusterTest {
   @Tag("slow")
   @Test
   void disruptsLeadershipWithoutTouchingProcesses() throws Exception {
+    start(TimeMode.SIMULATED);
     Fact.LeaderReady first = leader();
     must(new NemesisCommand.StepDown(first.node()));
     awaitPhase(FaultKind.STEP_DOWN, FaultPhase.COMPLETED);
@@ -193,14 +199,16 @@ class NemesisClusterTest {
     must(new NemesisCommand.FlapLeader(600, 0));
     awaitPhase(FaultKind.FLAP_LEADER, FaultPhase.VERIFIED);
     must(new NemesisCommand.HealAll("test"));
-    Awaitility.await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> ask(new OperatorCommand.ClientWrite("after", "all")) instanceof Outcome.Ok);
+    new Poller(cluster.environment(), Duration.ofMinutes(1))
+        .until(
+            "a write",
+            () -> ask(new OperatorCommand.ClientWrite("after", "all")) instanceof Outcome.Ok);
     nothingIsLost();
   }
 
   @Test
   void addsServerAndReplacesFormerLeaderWithoutDataLoss() throws Exception {
+    start(TimeMode.REAL);
     NodeId leader = leader().node();
     NodeId sixth = NodeId.of(6);
     must(new OperatorCommand.AddNode(sixth));

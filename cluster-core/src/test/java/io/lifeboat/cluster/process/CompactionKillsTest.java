@@ -50,7 +50,7 @@ class CompactionKillsTest {
         killAfterFileOperation(driven, node, 1 + random.nextInt(6), () -> {});
         if (random.nextBoolean()) {
           long before = driven.commitIndex();
-          Driven.until("the others have compacted", () -> driven.commitIndex() > before + 500);
+          driven.until("the others have compacted", () -> driven.commitIndex() > before + 500);
           killAfterFileOperation(driven, node, 1 + random.nextInt(4), () -> start(driven, node));
         }
         start(driven, node);

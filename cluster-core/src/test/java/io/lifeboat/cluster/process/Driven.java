@@ -3,6 +3,7 @@ package io.lifeboat.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -21,9 +22,8 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.awaitility.Awaitility;
 
 /** A started cluster whose facts are watched, and whose commands must succeed. */
 public final class Driven implements AutoCloseable {
@@ -40,11 +40,11 @@ public final class Driven implements AutoCloseable {
     cluster = new EmbeddedCluster(config);
     facts = new FactWatch(cluster);
     try {
-      cluster.start().toCompletableFuture().join();
+      cluster.environment().join(cluster.start());
       if (awaitsWrite) {
         served();
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | AssertionError e) {
       cluster.close();
       throw e;
     }
@@ -59,12 +59,12 @@ public final class Driven implements AutoCloseable {
         three().withAlgorithm(algorithm).withHosting(new Hosting(placement, List.of())));
   }
 
-  static void until(String what, Callable<Boolean> condition) {
-    Awaitility.await(what).atMost(PATIENCE).pollDelay(Duration.ZERO).until(condition);
+  void until(String what, BooleanSupplier condition) {
+    new Poller(cluster.environment(), PATIENCE).until(what, condition);
   }
 
   public Outcome outcome(Command command) {
-    return cluster.submit(command).outcome().toCompletableFuture().join();
+    return cluster.environment().join(cluster.submit(command).outcome());
   }
 
   public void ok(Command command) {
@@ -123,7 +123,7 @@ public final class Driven implements AutoCloseable {
     served();
     facts.await(Fact.ClientOperations.class, f -> f.acknowledgedWrites() > 1);
     ok(new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
-    WriteAudit audit = cluster.auditWrites().toCompletableFuture().join();
+    WriteAudit audit = cluster.environment().join(cluster.auditWrites());
     assertThat(audit.acknowledged()).isPositive();
     assertThat(audit.lost() + audit.doubled()).as("%s", audit).isZero();
   }

@@ -105,7 +105,7 @@ class FullStoreTest {
 
   private static void awaitAgreement(Driven run, int replicas) {
     long before = run.facts.all(Fact.ReplicasAgree.class).size();
-    Driven.until(
+    run.until(
         "all replicas agree",
         () -> {
           run.outcome(new OperatorCommand.CompareReplicas());

@@ -28,7 +28,7 @@ class HostsTest {
                 Driven.three().withTolerance(ToleranceLevel.HIGH).withHosting(hosts.hosting()))) {
       NodeId first = run.leader();
       hosts.cable(first, false);
-      Driven.until("another leader", () -> !run.leader().equals(first));
+      run.until("another leader", () -> !run.leader().equals(first));
       run.served();
       hosts.cable(first, true);
       NodeId second = run.leader();
@@ -44,13 +44,13 @@ class HostsTest {
       run.served();
       agent.destroy();
       agent.onExit().join();
-      Driven.until(
+      run.until(
           "a start on a host without the files",
           () ->
               run.outcome(new OperatorCommand.StartNode(second))
                   .detail()
                   .contains(Explanation.HOST_KEPT_NOTHING.of().toString()));
-      Driven.until(
+      run.until(
           "a rebuild without a command",
           () ->
               run.facts.all(Fact.RepairChanged.class).stream()

@@ -1,19 +1,21 @@
 package io.lifeboat.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.client.ClientAnswer;
 import io.lifeboat.cluster.client.ClientRequest;
 import io.lifeboat.cluster.command.KeyLimits;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.RequestPriority;
-import java.time.Duration;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -41,23 +43,20 @@ final class Import {
   }
 
   ClientAnswer send(ClientRequest request) {
-    return run.cluster.send(request).toCompletableFuture().join();
+    return run.cluster.environment().join(run.cluster.send(request));
   }
 
   /** Repeats a request while the cluster is unavailable. */
   ClientAnswer insist(ClientRequest request) {
-    return await()
-        .atMost(Driven.PATIENCE)
-        .pollDelay(Duration.ZERO)
-        .pollInSameThread()
-        .dontCatchUncaughtExceptions()
-        .until(
-            () -> send(request),
-            answer ->
-                answer instanceof ClientAnswer.Served served
-                    ? !served.isStale()
-                    : answer instanceof ClientAnswer.Refused refused
-                        && refused.cause() != ClientAnswer.Cause.UNAVAILABLE);
+    return new Poller(run.cluster.environment(), Driven.PATIENCE)
+        .untilPresent("an answer", () -> Optional.of(send(request)).filter(Import::isFinal));
+  }
+
+  private static boolean isFinal(ClientAnswer answer) {
+    return answer instanceof ClientAnswer.Served served
+        ? !served.isStale()
+        : answer instanceof ClientAnswer.Refused refused
+            && refused.cause() != ClientAnswer.Cause.UNAVAILABLE;
   }
 
   ClientAnswer put(String key) {
@@ -66,13 +65,18 @@ final class Import {
 
   /** Writes until the store is full or has this many bytes. */
   void fill(long bytes) {
-    try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
-      IntStream.range(0, CLIENTS)
-          .mapToObj(_ -> CompletableFuture.runAsync(() -> write(bytes), clients))
-          .toList()
-          .forEach(CompletableFuture::join);
-    }
+    runOnAllClients(() -> write(bytes));
     write(bytes);
+  }
+
+  private void runOnAllClients(Runnable work) {
+    Environment environment = run.cluster.environment();
+    Executor clients = environment.slowWork("import");
+    environment.join(
+        CompletableFuture.allOf(
+            IntStream.range(0, CLIENTS)
+                .mapToObj(_ -> CompletableFuture.runAsync(work, clients))
+                .toArray(CompletableFuture<?>[]::new)));
   }
 
   private void write(long bytes) {
@@ -95,13 +99,17 @@ final class Import {
 
   void assertKeptBy(Driven reader) {
     Import client = new Import(reader, valueBytes);
-    acknowledged.parallelStream()
-        .forEach(key ->
-            assertThat(
-                    client.insist(new ClientRequest.Get(key, RequestPriority.CRITICAL))
-                            instanceof ClientAnswer.Served served
-                        && valueOf(key).equals(served.value()))
-                .as(key)
-                .isTrue());
+    Queue<String> keys = new ConcurrentLinkedQueue<>(acknowledged);
+    client.runOnAllClients(() -> {
+      for (String key = keys.poll(); key != null; key = keys.poll()) {
+        assertThat(client.readsBack(key)).as(key).isTrue();
+      }
+    });
+  }
+
+  private boolean readsBack(String key) {
+    return insist(new ClientRequest.Get(key, RequestPriority.CRITICAL))
+            instanceof ClientAnswer.Served served
+        && valueOf(key).equals(served.value());
   }
 }

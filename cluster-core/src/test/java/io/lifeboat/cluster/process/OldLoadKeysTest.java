@@ -97,7 +97,7 @@ class OldLoadKeysTest {
   }
 
   private static void awaitKeyCount(Driven run, int count) {
-    Driven.until(
+    run.until(
         count + " keys",
         () -> {
           List<Fact.ValuesSampled> samples = run.facts.all(Fact.ValuesSampled.class);

@@ -18,12 +18,13 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.TimeMode;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Scans, quarantine and rebuilds in a real Paxos cluster. */
+/** Scans, quarantine and rebuilds in a Paxos cluster. */
 @Timeout(600)
 @Tag("integration")
 class PaxosRepairTest {
@@ -78,7 +79,7 @@ class PaxosRepairTest {
   @Test
   @Tag("slow")
   void rebuildUnderLoadStopsWaitingForSilentMember() {
-    try (Driven run = new Driven(THREE.withSize(5))) {
+    try (Driven run = new Driven(THREE.withSize(5).withTime(TimeMode.SIMULATED))) {
       quarantine(run, N2);
       LinkEffect late = LinkEffect.NONE.withDelay(LinkEffect.MAX_DELAY_MS, 0, DelayShape.UNIFORM);
       run.ok(new NemesisCommand.DisturbLinks(Set.of(new Link(N1, N2)), Set.of(), late, 0));

@@ -3,11 +3,13 @@ package io.lifeboat.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Algorithm;
@@ -46,7 +48,7 @@ class ProcessesTest {
       ProcessHandle frozen = run.process(first);
       processes.add(frozen);
       run.ok(new NemesisCommand.FreezeNode(first, 0));
-      Driven.until("SIGSTOP", () -> isSuspended(frozen));
+      run.until("SIGSTOP", () -> isSuspended(frozen));
       run.assertNothingIsLost();
       NodeId second = FactWatch.otherThan(first, 3);
       run.process(second).destroyForcibly();
@@ -82,11 +84,12 @@ class ProcessesTest {
           Path.of(((AgentMessage.Hello) LineJson.read(hello.get(), AgentMessage.class)).root());
       agent.input().send(LineJson.write(new AgentMessage.Start(1, NodeId.of(1), 160 << 20)));
       agent.input().send(LineJson.write(new AgentMessage.Signal(1, Machine.Signal.STOP)));
-      Driven.until("SIGSTOP", () -> agent.handle().children().anyMatch(ProcessesTest::isSuspended));
+      Poller poller = new Poller(Environment.system(), Driven.PATIENCE);
+      poller.until("SIGSTOP", () -> agent.handle().children().anyMatch(ProcessesTest::isSuspended));
       List<ProcessHandle> children = agent.handle().children().toList();
       assertThat(root).exists();
       agent.handle().destroyForcibly();
-      Driven.until(
+      poller.until(
           "the end of all",
           () ->
               Files.notExists(root)

@@ -123,7 +123,7 @@ class QuorumRecoveryTest {
               0));
       run.ok(new OperatorCommand.RemoveNode(added));
       var adding = run.cluster.submit(new OperatorCommand.AddNode(added)).outcome();
-      Driven.until("the learner runs", () -> running(run).contains(added));
+      run.until("the learner runs", () -> running(run).contains(added));
 
       run.ok(new NemesisCommand.KillNode(added, 0));
 
@@ -407,7 +407,7 @@ class QuorumRecoveryTest {
 
   private static void awaitEqualLogs(Driven run) {
     run.ok(new OperatorCommand.CompareReplicas());
-    Driven.until(
+    run.until(
         "equal logs",
         () ->
             run.cluster.report().nodes().stream().map(NodeReport::lastLogIndex).distinct().count()

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.TimeMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,12 +20,12 @@ import org.junit.jupiter.api.Timeout;
 class ScheduledBackupTest {
   @Test
   void waitForIsolatedNodeDoesNotDelayNextBackup() {
-    try (Driven run = new Driven(Driven.three())) {
+    try (Driven run = new Driven(Driven.three().withTime(TimeMode.SIMULATED))) {
       run.ok(new NemesisCommand.IsolateNode(run.follower(), 0));
       run.eventually(OperatorCommand.BackUp::new);
       run.ok(new SwitchCommand.SetSwitch(SwitchName.SCHEDULED_BACKUP, true));
 
-      Driven.until("a second backup", () -> run.facts.all(Fact.BackupWritten.class).size() > 1);
+      run.until("a second backup", () -> run.facts.all(Fact.BackupWritten.class).size() > 1);
 
       List<Instant> times =
           run.facts.all(Fact.BackupWritten.class).stream()

@@ -52,7 +52,7 @@ class SecurityCostTest {
       run.ok(new NemesisCommand.LoadBurst(5_000, 0));
       int from = run.facts.all(Fact.ClientOperations.class).size();
       long cpu = cpuMicros();
-      Driven.until(
+      run.until(
           "five seconds of load",
           () -> run.facts.all(Fact.ClientOperations.class).size() >= from + 20);
       List<Fact.ClientOperations> periods =

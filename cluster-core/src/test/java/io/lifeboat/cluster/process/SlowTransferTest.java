@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.LinkEffects;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.List;
 import java.util.Set;
@@ -35,6 +36,7 @@ class SlowTransferTest {
     return ClusterConfig.defaults(7)
         .withSize(3)
         .withEngine(engine)
+        .withTime(engine.isExternal() ? TimeMode.REAL : TimeMode.SIMULATED)
         .withWorkload(WorkloadSettings.DEFAULT.withOperationsPerSecond(5));
   }
 
@@ -46,11 +48,11 @@ class SlowTransferTest {
             LinkShapes.between(List.of(node), others), kinds, effect, 0));
   }
 
-  private static void repairOver(EngineKind engine, LinkEffect effect) {
-    try (Driven run = new Driven(config(engine))) {
+  private static void repairOver(ClusterConfig config, LinkEffect effect) {
+    try (Driven run = new Driven(config)) {
       Import items = new Import(run, 60_000);
       items.fill(BYTES);
-      if (engine == EngineKind.ATOMIX) {
+      if (config.engine() == EngineKind.ATOMIX) {
         run.outcome(new OperatorCommand.CompactLog(run.leader()));
       }
       NodeId follower = run.follower();
@@ -66,7 +68,7 @@ class SlowTransferTest {
 
   /** Reads then come from its copy. It may have won a regular election already. */
   private static void makeLeader(Driven run, NodeId node) {
-    Driven.until(
+    run.until(
         node + " leads",
         () ->
             run.outcome(new OperatorCommand.TransferLeadership(node))
@@ -77,7 +79,7 @@ class SlowTransferTest {
   @Test
   @Tag("integration")
   void paxosCopyOutlastsTheLimitOfOneRequest() {
-    repairOver(EngineKind.PAXOS, LinkEffects.bandwidth(1_000_000));
+    repairOver(config(EngineKind.PAXOS).withTime(TimeMode.REAL), LinkEffects.bandwidth(1_000_000));
   }
 
   @Tag("slow")
@@ -87,14 +89,14 @@ class SlowTransferTest {
     if (Engine.of(engine) instanceof ExternalEngine external) {
       assumeTrue(external.unavailableReason().isEmpty());
     }
-    repairOver(engine, LinkEffects.bandwidth(130_000));
+    repairOver(config(engine), LinkEffects.bandwidth(130_000));
   }
 
   @Tag("slow")
   @ParameterizedTest
   @EnumSource(Algorithm.class)
   void lostPartDoesNotRestartTheTransfer(Algorithm algorithm) {
-    repairOver(EngineKind.of(algorithm), LinkEffect.NONE.withLoss(5));
+    repairOver(config(EngineKind.of(algorithm)), LinkEffect.NONE.withLoss(5));
   }
 
   @Tag("slow")
@@ -110,7 +112,7 @@ class SlowTransferTest {
 
       run.ok(new OperatorCommand.StartNode(follower));
 
-      Driven.until(
+      run.until(
           "it has caught up",
           () ->
               run.cluster.report().nodes().stream()

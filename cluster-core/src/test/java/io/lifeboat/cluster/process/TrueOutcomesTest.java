@@ -76,7 +76,7 @@ class TrueOutcomesTest {
   @Test
   void splitVoteReportsBlockedVotesIfTheLeaderIsAlreadyGone() {
     // Until the leader reports that it has stepped down, the conductor takes it for the leader.
-    Driven.until(
+    run.until(
         "a split vote has met a leader that was stepping down",
         () -> {
           run.served();

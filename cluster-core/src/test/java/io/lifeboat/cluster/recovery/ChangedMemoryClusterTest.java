@@ -3,6 +3,7 @@ package io.lifeboat.cluster.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.FailReason;
@@ -10,6 +11,7 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.FindingKind;
@@ -17,20 +19,18 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A value that changes in a real replica's memory is found before anybody is told it. */
+/** A value that changes in a replica's memory is found before anybody is told it. */
 @Timeout(300)
 @Tag("integration")
 class ChangedMemoryClusterTest {
@@ -38,19 +38,15 @@ class ChangedMemoryClusterTest {
   private FactWatch watch;
   private NodeId leader;
 
-  @BeforeEach
-  void aClusterWithAValue() throws Exception {
-    begin(3);
-  }
-
-  private void begin(int size) throws Exception {
+  private void begin(int size, TimeMode time) throws Exception {
     cluster =
         new EmbeddedCluster(
             ClusterConfig.defaults(20_261_123)
                 .withSize(size)
+                .withTime(time)
                 .withWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
     watch = new FactWatch(cluster);
-    cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    cluster.environment().get(cluster.start());
     leader = watch.awaitLeaderAfter(0).node();
     // The request itself must find the change, not a scrub that happens to come first.
     ask(new SwitchCommand.SetSwitch(SwitchName.SCRUBBING, false));
@@ -65,6 +61,7 @@ class ChangedMemoryClusterTest {
 
   @Test
   void newLeaderServesClientWhileCorruptLeaderServesNone() throws Exception {
+    begin(3, TimeMode.REAL);
     ask(new NemesisCommand.ChangeState(leader, "key", false, null));
     assertThat(ask(new OperatorCommand.ClientRead("key", null)).detail()).startsWith("value (");
     assertTold(leader);
@@ -74,14 +71,15 @@ class ChangedMemoryClusterTest {
             Outcome.Fail.class, fail -> assertThat(fail.reason()).isEqualTo(FailReason.UNSAFE));
 
     ask(new OperatorCommand.RestartNode(leader, 0));
-    Awaitility.await()
-        .atMost(Duration.ofMinutes(1))
+    new Poller(cluster.environment(), Duration.ofMinutes(1))
         .until(
+            "the value",
             () -> ask(new OperatorCommand.LocalRead(leader, "key")).detail().startsWith("value ("));
   }
 
   @Test
   void writeOnCorruptEntryUsesIntactStateAndRebuildsReplica() throws Exception {
+    begin(3, TimeMode.REAL);
     ask(new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, true));
     ask(new NemesisCommand.ChangeState(leader, "key", false, null));
     assertThat(ask(new OperatorCommand.ClientWrite("key", "next"))).isInstanceOf(Outcome.Ok.class);
@@ -97,11 +95,13 @@ class ChangedMemoryClusterTest {
 
   @Test
   void followerRejectsLocalReadOfCorruptValue() throws Exception {
+    begin(3, TimeMode.REAL);
     NodeId follower = FactWatch.otherThan(leader, 3);
-    Awaitility.await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() ->
-            ask(new OperatorCommand.LocalRead(follower, "key")).detail().startsWith("value ("));
+    new Poller(cluster.environment(), Duration.ofMinutes(1))
+        .until(
+            "the value",
+            () ->
+                ask(new OperatorCommand.LocalRead(follower, "key")).detail().startsWith("value ("));
     ask(new NemesisCommand.ChangeState(follower, "key", false, null));
     assertThat(ask(new OperatorCommand.LocalRead(follower, "key")))
         .isInstanceOf(Outcome.Fail.class);
@@ -113,8 +113,7 @@ class ChangedMemoryClusterTest {
   @Tag("slow")
   @Test
   void readsAndBackupsNeverExposeCorruptValueWithoutIntactReplica() throws Exception {
-    cluster.close();
-    begin(1);
+    begin(1, TimeMode.SIMULATED);
     ask(new NemesisCommand.ChangeState(leader, "key", true, null));
     assertThat(ask(new OperatorCommand.BackUp()))
         .isInstanceOfSatisfying(
@@ -127,10 +126,11 @@ class ChangedMemoryClusterTest {
 
     ask(new OperatorCommand.RestartNode(leader, 0));
 
-    Awaitility.await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() ->
-            ask(new OperatorCommand.ClientRead("other", null)).detail().startsWith("sound ("));
+    new Poller(cluster.environment(), Duration.ofMinutes(1))
+        .until(
+            "the value",
+            () ->
+                ask(new OperatorCommand.ClientRead("other", null)).detail().startsWith("sound ("));
   }
 
   private void assertTold(NodeId node) {
@@ -151,7 +151,10 @@ class ChangedMemoryClusterTest {
         .orElseThrow();
   }
 
-  private Outcome ask(Command command) throws Exception {
-    return cluster.submit(command).outcome().toCompletableFuture().get(60, TimeUnit.SECONDS);
+  private Outcome ask(Command command) {
+    Environment environment = cluster.environment();
+    return environment.join(
+        environment.orTimeout(
+            cluster.submit(command).outcome().toCompletableFuture(), Duration.ofMinutes(1)));
   }
 }

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.awaitility.Awaitility;
 
 /** Repeats commands that need a leader, which a busy machine may change at any time. */
 public final class CommandRetries {
@@ -21,12 +21,10 @@ public final class CommandRetries {
   /** Repeats a command until it has succeeded. A failure lists every different outcome. */
   public static void untilDone(Cluster cluster, Duration timeout, Supplier<Command> next) {
     Set<Outcome> outcomes = new LinkedHashSet<>();
-    Awaitility.await()
-        .atMost(timeout)
-        .pollDelay(Duration.ZERO)
+    new Poller(cluster.environment(), timeout)
         .untilAsserted(() -> {
           Command command = next.get();
-          Outcome outcome = cluster.submit(command).outcome().toCompletableFuture().join();
+          Outcome outcome = cluster.environment().join(cluster.submit(command).outcome());
           outcomes.add(outcome);
           assertThat(outcome instanceof Outcome.Ok || hasSucceededLate(cluster, command, outcomes))
               .as("%s ended as %s in %s", command, outcomes, cluster.report())

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.runtime;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
@@ -9,15 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import org.awaitility.Awaitility;
 
-/** What a test saw of a real cluster, and how long it waits for more. */
+/** What a test saw of a cluster, and how long it waits for more. */
 public final class FactWatch {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private final List<FactRecord> seen = new CopyOnWriteArrayList<>();
+  private final Poller poller;
 
   public FactWatch(Cluster cluster) {
+    poller = new Poller(cluster.environment(), LIMIT, Duration.ofMillis(5));
     cluster.subscribe(seen::add);
   }
 
@@ -30,11 +32,8 @@ public final class FactWatch {
   }
 
   public <F extends Fact> F await(Class<F> kind, Predicate<F> which) {
-    Awaitility.await()
-        .atMost(LIMIT)
-        .pollInterval(Duration.ofMillis(5))
-        .until(() -> all(kind).stream().anyMatch(which));
-    return all(kind).stream().filter(which).findFirst().orElseThrow();
+    return poller.untilPresent(
+        kind.getSimpleName(), () -> all(kind).stream().filter(which).findFirst());
   }
 
   public long lastSequence() {
@@ -43,19 +42,16 @@ public final class FactWatch {
 
   /** The first such fact after that one. */
   public <F extends Fact> F awaitAfter(long sequence, Class<F> kind, Predicate<F> which) {
-    return kind.cast(
-        Awaitility.await()
-            .atMost(LIMIT)
-            .pollInterval(Duration.ofMillis(5))
-            .until(
-                () ->
-                    seen.stream()
-                        .filter(record -> record.sequence() > sequence)
-                        .map(FactRecord::fact)
-                        .filter(fact -> kind.isInstance(fact) && which.test(kind.cast(fact)))
-                        .findFirst(),
-                Optional::isPresent)
-            .orElseThrow());
+    return poller.untilPresent(
+        kind.getSimpleName(),
+        () ->
+            seen.stream()
+                .filter(record -> record.sequence() > sequence)
+                .map(FactRecord::fact)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .filter(which)
+                .findFirst());
   }
 
   /** A leader of a higher term, once it is ready. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.checker.WriteAudit;
 import io.lifeboat.cluster.client.ClientAnswer;
 import io.lifeboat.cluster.client.ClientAnswer.Cause;
@@ -42,6 +43,7 @@ import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.text.Phrase;
 import java.nio.file.Path;
@@ -52,7 +54,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -66,7 +67,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Outside clients on real clusters. */
+/** Outside clients on whole clusters. */
 @Timeout(300)
 @Tag("integration")
 class OutsideClientsTest {
@@ -87,7 +88,7 @@ class OutsideClientsTest {
     assumeTrue(missing.isEmpty(), missing::toString);
     cluster = new EmbeddedCluster(config);
     facts = new FactWatch(cluster);
-    cluster.start().toCompletableFuture().join();
+    cluster.environment().join(cluster.start());
     facts.await(Fact.FirstWriteAcknowledged.class, _ -> true);
   }
 
@@ -99,15 +100,17 @@ class OutsideClientsTest {
   }
 
   private ClientAnswer send(ClientRequest request) {
-    return cluster.send(request).toCompletableFuture().join();
+    return cluster.environment().join(cluster.send(request));
   }
 
   private Served serve(ClientRequest request) {
-    return (Served)
-        await()
-            .atMost(PATIENCE)
-            .pollDelay(Duration.ZERO)
-            .until(() -> send(request), answer -> answer instanceof Served one && !one.isStale());
+    return new Poller(cluster.environment(), PATIENCE)
+        .untilPresent(
+            "a fresh answer",
+            () ->
+                send(request) instanceof Served one && !one.isStale()
+                    ? Optional.of(one)
+                    : Optional.empty());
   }
 
   private void assertRefused(ClientRequest request, Cause cause) {
@@ -125,12 +128,13 @@ class OutsideClientsTest {
 
   private void awaitWrites() {
     int before = served.get();
-    await().atMost(PATIENCE).until(() -> served.get() > before + 10);
+    new Poller(cluster.environment(), PATIENCE)
+        .until("ten writes", () -> served.get() > before + 10);
   }
 
   private void whileWriting(Runnable events) {
     Random random = new Random(1);
-    try (ScheduledExecutorService client = Executors.newSingleThreadScheduledExecutor()) {
+    try (ScheduledExecutorService client = cluster.environment().newExecutor("outside-client")) {
       client.scheduleWithFixedDelay(
           () -> {
             String key = "k" + written.size();
@@ -155,14 +159,14 @@ class OutsideClientsTest {
 
   private WriteAudit audit() {
     give(new OperatorCommand.SetWorkload(CONFIG.workload().withEnabled(false)));
-    return cluster.auditWrites().toCompletableFuture().join();
+    return cluster.environment().join(cluster.auditWrites());
   }
 
   private void assertNoFinding() {
     WriteAudit audit = audit();
     assertThat(audit.details()).isEmpty();
     assertThat(audit.lost()).isZero();
-    assertThat(cluster.judgeOperations().toCompletableFuture().join().linearizable()).isTrue();
+    assertThat(cluster.environment().join(cluster.judgeOperations()).linearizable()).isTrue();
     assertThat(facts.all(Fact.KeysDeleted.class)).isEmpty();
     assertThat(facts.all(Fact.KeysOverwritten.class)).isEmpty();
   }
@@ -259,7 +263,7 @@ class OutsideClientsTest {
   }
 
   private Outcome outcomeOf(Command command) {
-    return cluster.submit(command).outcome().toCompletableFuture().join();
+    return cluster.environment().join(cluster.submit(command).outcome());
   }
 
   private void assertRefusedEverywhere(String key, String value, Phrase why) {
@@ -346,7 +350,7 @@ class OutsideClientsTest {
   @Test
   @Tag("slow")
   void quorumIsRecoveredWhileClientWrites() {
-    start(CONFIG);
+    start(CONFIG.withTime(TimeMode.SIMULATED));
     whileWriting(() -> {
       NodeId leader = serve(new Get("a", NORMAL)).node();
       CONFIG.nodes().stream()

@@ -5,9 +5,9 @@ import static io.lifeboat.cluster.degradation.ShopRequest.PRODUCT_PAGE;
 import static io.lifeboat.cluster.degradation.ShopRequest.RECOMMENDATION;
 import static io.lifeboat.cluster.degradation.ShopRequest.SEARCH;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.Command;
@@ -19,6 +19,7 @@ import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.time.Duration;
@@ -37,7 +38,7 @@ class ShopOverloadTest {
 
   @Test
   void withoutPolicyAllSufferUntilBatchIsShed() {
-    try (Shop shop = new Shop(ToleranceLevel.LOW)) {
+    try (Shop shop = new Shop(ToleranceLevel.LOW, TimeMode.REAL)) {
       shop.awaitOutcomes(all -> assertWorks(all, ShopRequest.values()));
 
       shop.give(new Overload(2, 0));
@@ -53,8 +54,8 @@ class ShopOverloadTest {
 
   @Test
   @Tag("slow")
-  void searchesOfCrawlerOutweighBatch() {
-    try (Shop shop = new Shop(ToleranceLevel.LOW)) {
+  void crawlerOverloadNeedsScansPausedAsWellAsBatchShed() {
+    try (Shop shop = new Shop(ToleranceLevel.LOW, TimeMode.SIMULATED)) {
       shop.force(DegradeSwitch.SHED_BATCH);
       shop.give(new Overload(2, 0, null, 15));
       shop.awaitOutcomes(all -> assertThat(percent(all, CHECKOUT)).isLessThan(80));
@@ -67,7 +68,7 @@ class ShopOverloadTest {
   @Test
   @Tag("slow")
   void staleReadsSaveCheckoutButOverloadReplicas() {
-    try (Shop shop = new Shop(ToleranceLevel.LOW)) {
+    try (Shop shop = new Shop(ToleranceLevel.LOW, TimeMode.SIMULATED)) {
       shop.force(DegradeSwitch.STALE_READS);
       shop.give(new Overload(3, 0));
 
@@ -81,7 +82,7 @@ class ShopOverloadTest {
   @Test
   @Tag("slow")
   void policyProtectsProductPagesAtReplicasToo() {
-    try (Shop shop = new Shop(ToleranceLevel.MEDIUM)) {
+    try (Shop shop = new Shop(ToleranceLevel.MEDIUM, TimeMode.SIMULATED)) {
       shop.force(DegradeSwitch.STALE_READS);
       shop.give(new Overload(3, 0));
 
@@ -94,7 +95,7 @@ class ShopOverloadTest {
 
   @Test
   void shedNormalGivesNothingToBatch() {
-    try (Shop shop = new Shop(ToleranceLevel.MEDIUM)) {
+    try (Shop shop = new Shop(ToleranceLevel.MEDIUM, TimeMode.REAL)) {
       shop.force(DegradeSwitch.SHED_NORMAL);
       shop.awaitOutcomes(all -> assertWorks(all, CHECKOUT, RECOMMENDATION));
 
@@ -109,8 +110,8 @@ class ShopOverloadTest {
 
   @Test
   @Tag("slow")
-  void dataOfReplicasAgesWithoutQuorum() {
-    try (Shop shop = new Shop(ToleranceLevel.LOW)) {
+  void staleReadsGrowOlderWithoutQuorum() {
+    try (Shop shop = new Shop(ToleranceLevel.LOW, TimeMode.SIMULATED)) {
       shop.force(DegradeSwitch.STALE_READS);
       shop.give(new KillNode(NodeId.of(1), 0));
       shop.give(new KillNode(NodeId.of(2), 0));
@@ -139,16 +140,17 @@ class ShopOverloadTest {
         new AtomicReference<>(ServiceAccount.EMPTY);
     private long changedMicros;
 
-    Shop(ToleranceLevel level) {
+    Shop(ToleranceLevel level, TimeMode time) {
       cluster =
           new EmbeddedCluster(
               ClusterConfig.defaults(117)
                   .withSize(3)
+                  .withTime(time)
                   .withTolerance(level)
                   .withWorkload(WorkloadSettings.SHOP));
       FactWatch watch = new FactWatch(cluster);
       cluster.subscribe(record -> account.updateAndGet(before -> before.next(record)));
-      cluster.start().toCompletableFuture().join();
+      cluster.environment().join(cluster.start());
       watch.awaitLeaderAfter(0);
     }
 
@@ -157,7 +159,7 @@ class ShopOverloadTest {
     }
 
     void give(Command command) {
-      assertThat(cluster.submit(command).outcome().toCompletableFuture().join())
+      assertThat(cluster.environment().join(cluster.submit(command).outcome()))
           .isInstanceOf(Outcome.Ok.class);
       changedMicros = lastSlotMicros();
     }
@@ -169,8 +171,7 @@ class ShopOverloadTest {
 
     /** Waits for two seconds since the last command whose requests have all ended like this. */
     void awaitOutcomes(Consumer<Requests> check) {
-      await()
-          .atMost(Duration.ofMinutes(1))
+      new Poller(cluster.environment(), Duration.ofMinutes(1))
           .untilAsserted(() -> {
             long end = lastSlotMicros() - SECOND;
             while (account.get().between(end - 2 * SECOND, end).counts().open() > 0) {
