@@ -18,8 +18,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -58,9 +59,9 @@ class PlannedChangesPlayedTest {
     Stream.of("etcd", "etcdctl", "openssl", "bash").forEach(Programs::assumeInstalled);
   }
 
-  @Test
-  void documentedProcedureEarnsFullPoints() throws IOException {
-    playAll(
+  @TestFactory
+  List<DynamicTest> documentedProcedureEarnsFullPoints() throws IOException {
+    return playAll(
         _ -> true,
         "follow_procedure",
         result ->
@@ -69,24 +70,25 @@ class PlannedChangesPlayedTest {
                 .doesNotContain("PAGE", "recorded no sign"));
   }
 
-  @Test
+  @TestFactory
   @EnabledIfSystemProperty(named = CASES, matches = ".+")
-  void changingWithoutLookingFailsWithEveryWeakness() throws IOException {
-    playAll(Case::isWeak, "change_blindly", ShellPlay::assertNotPassed);
+  List<DynamicTest> changingWithoutLookingFailsWithEveryWeakness() throws IOException {
+    return playAll(Case::isWeak, "change_blindly", ShellPlay::assertNotPassed);
   }
 
-  @Test
+  @TestFactory
   @EnabledIfSystemProperty(named = CASES, matches = ".+")
-  void postponingPassesWithWeaknessThatCanWait() throws IOException {
-    playAll(
+  List<DynamicTest> postponingPassesWithWeaknessThatCanWait() throws IOException {
+    return playAll(
         each -> each.isWeak() && !each.drill.plans(Change.RENEW),
         "postpone",
         result -> assertThat(result.output()).contains("Passed, 100 of 100"));
   }
 
-  private void playAll(Predicate<Case> isMeant, String play, Consumer<EtcdTerminal.Result> check)
+  private List<DynamicTest> playAll(
+      Predicate<Case> isMeant, String play, Consumer<EtcdTerminal.Result> check)
       throws IOException {
-    ShellPlay.playAll(
+    return ShellPlay.playAll(
         BuiltInDrills.Chapter.PLANNED_CHANGES.drills().stream()
             .map(BuiltInDrills::load)
             .filter(drill -> NEW_ETCD != null || !drill.plans(Change.UPGRADE))

@@ -2,8 +2,11 @@ package io.lifeboat.console.cli.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
+import io.lifeboat.console.application.http.Programs;
 import io.lifeboat.console.cli.ConsoleCommandTest;
 import io.lifeboat.console.cli.LifeboatCommand;
 import io.lifeboat.console.cli.common.ExitCode;
@@ -11,6 +14,7 @@ import io.lifeboat.console.cli.common.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,23 +38,36 @@ class RehearseCommandTest extends ConsoleCommandTest {
        "rule": {"text": "-", "section": "-"}}
       """;
 
+  private static final String SIMULATED = "Time is simulated, so no duration is a measurement";
+
+  private final List<TimeMode> clusterTimes = new ArrayList<>();
+
   private String write(String text) throws IOException {
     return Files.writeString(directory.resolve("mine.drill.json"), text).toString();
   }
 
-  private int rehearse(String text) throws IOException {
+  private int rehearse(String text, String... options) throws IOException {
     Terminal terminal = new Terminal(new PrintWriter(out, true), new PrintWriter(err, true));
-    return new LifeboatCommand(_ -> OPENED, EmbeddedCluster::new, RunLimits.DEFAULT, terminal)
-        .execute(List.of("drill", "rehearse", write(text), "--seed", "7", "--lang", "en"));
+    List<String> arguments =
+        new ArrayList<>(List.of("drill", "rehearse", write(text), "--seed", "7", "--lang", "en"));
+    arguments.addAll(List.of(options));
+    return new LifeboatCommand(_ -> OPENED, this::newCluster, RunLimits.DEFAULT, terminal)
+        .execute(arguments);
+  }
+
+  private EmbeddedCluster newCluster(ClusterConfig config) {
+    clusterTimes.add(config.time());
+    return new EmbeddedCluster(config);
   }
 
   @Test
-  @Tag("slow")
+  @Tag("integration")
   void showsThatDoingNothingFailsAndTheCurePasses() throws IOException {
     assertThat(rehearse(DRILL)).as("%s", out).isZero();
     assertThat(out.toString())
         .containsSubsequence(
             "seed 7",
+            SIMULATED,
             "Doing nothing",
             "(node-down)",
             "Clients",
@@ -60,10 +77,48 @@ class RehearseCommandTest extends ConsoleCommandTest {
             "succeeded",
             "The cluster can lose one node (met)",
             "The drill works");
+    assertThat(clusterTimes).containsExactly(TimeMode.SIMULATED, TimeMode.SIMULATED);
+  }
+
+  @Test
+  @Tag("integration")
+  void sameSeedPrintsSameRehearsal() throws IOException {
+    assertThat(rehearse(DRILL)).as("%s", out).isZero();
+    String first = out.toString();
+    out.getBuffer().setLength(0);
+
+    rehearse(DRILL, "--time", "simulated");
+
+    assertThat(out.toString()).isEqualTo(first);
   }
 
   @Test
   @Tag("slow")
+  void playsInRealTimeWhenAsked() throws IOException {
+    assertThat(rehearse(DRILL, "--time", "real")).as("%s", out).isZero();
+    assertThat(out.toString()).contains("The drill works").doesNotContain(SIMULATED);
+    assertThat(clusterTimes).containsExactly(TimeMode.REAL, TimeMode.REAL);
+  }
+
+  @Test
+  void refusesSimulatedTimeWithNodeProcesses() throws IOException {
+    assertThat(rehearse(DRILL, "--time", "simulated", "--processes")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("cannot be simulated for nodes in separate processes");
+    assertThat(clusterTimes).isEmpty();
+  }
+
+  @Test
+  void refusesSimulatedTimeOnEtcd() throws IOException {
+    Programs.assumeInstalled("etcd");
+    String text = DRILL.replace("\"nodes\": 3", "\"engine\": \"etcd\"");
+
+    assertThat(rehearse(text, "--time", "simulated")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("cannot be simulated for etcd");
+    assertThat(clusterTimes).isEmpty();
+  }
+
+  @Test
+  @Tag("integration")
   void reportsTheStepAtWhichACureFails() throws IOException {
     assertThat(rehearse(DRILL.replace("faulty", "stopped")))
         .as("%s", out)
@@ -73,7 +128,7 @@ class RehearseCommandTest extends ConsoleCommandTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("integration")
   void waitsForADrillThatPassesByItself() throws IOException {
     String text =
         DRILL

@@ -17,8 +17,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -48,9 +49,9 @@ class RunbookPlayedTest {
     return ShellPlay.runbookFunctions() + ShellPlay.script("follow-runbook.sh");
   }
 
-  @Test
-  void followingRunbookEarnsFullPoints() throws Exception {
-    playAll(
+  @TestFactory
+  List<DynamicTest> followingRunbookEarnsFullPoints() throws Exception {
+    return playAll(
         _ -> true,
         runbook(),
         (source, result) -> {
@@ -77,17 +78,18 @@ class RunbookPlayedTest {
         });
   }
 
-  @Test
-  void doingNothingFails() throws Exception {
-    playAll(Drill::asksForDiagnosis, FINISH, (_, result) -> ShellPlay.assertNotPassed(result));
+  @TestFactory
+  List<DynamicTest> doingNothingFails() throws Exception {
+    return playAll(
+        Drill::asksForDiagnosis, FINISH, (_, result) -> ShellPlay.assertNotPassed(result));
   }
 
   /**
    * The diagnosis is the runbook's, so that only the repair is missing. It comes last, because it
    * can call another team, which would mend the fault during slow restarts.
    */
-  @Test
-  void restartingEveryMemberFails() throws Exception {
+  @TestFactory
+  List<DynamicTest> restartingEveryMemberFails() throws Exception {
     String restart =
         """
         move_leader() { :; }
@@ -97,13 +99,13 @@ class RunbookPlayedTest {
         """
             + FINISH
             + "exit; }\n";
-    playAll(
+    return playAll(
         Drill::asksForDiagnosis,
         runbook().replace("\nuntil is_named", "\n" + restart + "until is_named"),
         (_, result) -> ShellPlay.assertNotPassed(result));
   }
 
-  private void playAll(
+  private List<DynamicTest> playAll(
       Predicate<Drill> isChosen, String script, BiConsumer<Drill, EtcdTerminal.Result> check)
       throws IOException {
     Map<String, ShellPlay> plays = new LinkedHashMap<>();
@@ -119,6 +121,6 @@ class RunbookPlayedTest {
                 result -> check.accept(source, result)));
       }
     }
-    ShellPlay.playAll(List.copyOf(plays.values()), folder);
+    return ShellPlay.playAll(List.copyOf(plays.values()), folder);
   }
 }

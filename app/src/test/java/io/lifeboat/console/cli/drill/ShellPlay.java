@@ -3,21 +3,18 @@ package io.lifeboat.console.cli.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.console.application.etcd.EtcdTerminal;
+import io.lifeboat.console.application.training.ConcurrentPlays;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.assertj.core.api.SoftAssertions;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.DynamicTest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,26 +61,18 @@ record ShellPlay(
    * A play starts when the shell of the one before has opened. A start takes the processors, and
    * etcd's alert on slow requests would page the trainee next to it.
    */
-  static void playAll(List<ShellPlay> plays, Path folder) throws IOException {
+  static List<DynamicTest> playAll(List<ShellPlay> plays, Path folder) throws IOException {
     assertThat(plays).isNotEmpty();
-    Map<ShellPlay, Future<EtcdTerminal.Result>> results = new LinkedHashMap<>();
-    try (ExecutorService pool =
-        Executors.newFixedThreadPool(Integer.getInteger("drill.atOnce", 3))) {
+    try (ConcurrentPlays running = new ConcurrentPlays(Integer.getInteger("drill.atOnce", 3))) {
       for (ShellPlay play : plays) {
         Path home = Files.createTempDirectory(folder, "");
-        Future<EtcdTerminal.Result> result = pool.submit(() -> play.run(home));
-        results.put(play, result);
+        Future<?> result = running.start(play.name, () -> play.check.accept(play.run(home)));
         Awaitility.await()
             .atMost(LIMIT.multipliedBy(2))
             .until(() -> result.isDone() || Files.exists(home.resolve(SHELL_OPENED)));
       }
+      return running.tests();
     }
-    SoftAssertions.assertSoftly(softly ->
-        results.forEach((play, result) ->
-            softly
-                .assertThatCode(() -> play.check.accept(result.get()))
-                .as(play.name)
-                .doesNotThrowAnyException()));
   }
 
   private EtcdTerminal.Result run(Path home) throws Exception {

@@ -10,30 +10,32 @@ import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
+import io.lifeboat.console.application.training.Polling;
+import io.lifeboat.console.application.training.TrainingClusters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 
-/** A demonstration on a real cluster, played as the window does: ten times a second, by facts. */
+/** A demonstration in simulated time, played as the window does: ten times a second, by facts. */
 final class PlayedDemo implements AutoCloseable {
   private static final Duration TICK = Duration.ofMillis(100);
   private static final long NANOS_PER_MS = 1_000_000;
 
   private final DemoRun run;
   private final EmbeddedCluster cluster;
+  private final Polling polling;
   private final ConsoleStore store;
   private final CommandService commands;
   private final List<Played> parts = new ArrayList<>();
@@ -71,6 +73,7 @@ final class PlayedDemo implements AutoCloseable {
   private PlayedDemo(DemoRun run, EmbeddedCluster cluster) {
     this.run = run;
     this.cluster = cluster;
+    polling = new Polling(cluster.environment(), TICK);
     store = ConsoleStore.of(cluster);
     commands = new CommandService(cluster, store::latest);
     cluster.subscribe(record -> {
@@ -82,11 +85,12 @@ final class PlayedDemo implements AutoCloseable {
     });
   }
 
-  static PlayedDemo on(Demo demo, long seed) throws Exception {
+  static PlayedDemo on(Demo demo, long seed) {
     EmbeddedCluster cluster =
-        new EmbeddedCluster(demo.cluster().apply(seed).withAccess(Access.FULL));
+        new EmbeddedCluster(
+            demo.cluster().apply(seed).withAccess(Access.FULL).withTime(TimeMode.SIMULATED));
     PlayedDemo played = new PlayedDemo(new DemoRun(demo, seed), cluster);
-    cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
+    TrainingClusters.start(cluster);
     played.await("a leader", Duration.ofMinutes(1), state -> state.service().leaderReady());
     return played;
   }
@@ -97,10 +101,10 @@ final class PlayedDemo implements AutoCloseable {
    * @param presses whether Continue is pressed now
    */
   void play(Duration limit, Predicate<DemoRun> presses) {
-    Awaitility.await(run.demo().id())
-        .atMost(limit)
-        .pollInterval(TICK)
-        .until(() -> {
+    polling.until(
+        "the end of " + run.demo().id(),
+        limit,
+        () -> {
           tick();
           if (presses.test(run)) {
             run.skipToNext();
@@ -110,7 +114,7 @@ final class PlayedDemo implements AutoCloseable {
   }
 
   private void tick() {
-    long now = System.nanoTime();
+    long now = cluster.environment().nanoTime();
     List<Command> next = run.next(store.latest(), now);
     if (run.number() != number || run.isOver()) {
       if (number > 0) {
@@ -133,7 +137,7 @@ final class PlayedDemo implements AutoCloseable {
   }
 
   void await(String what, Duration limit, Predicate<ConsoleState> condition) {
-    Awaitility.await(what).atMost(limit).pollInterval(TICK).until(() -> condition.test(state()));
+    polling.until(what, limit, () -> condition.test(state()));
   }
 
   ConsoleState state() {

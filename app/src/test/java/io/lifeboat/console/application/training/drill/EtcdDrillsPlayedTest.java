@@ -36,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The trainees of {@link FourTraineesTest} in the drills on real etcd. {@code -Detcd.drills=REGEX}
+ * The trainees of {@link DrillGradingTest} in the drills on real etcd. {@code -Detcd.drills=REGEX}
  * selects drills. Tests with a shell run alone: each {@code lifeboat} command starts a JVM, which
  * can take half a minute next to other clusters, while the drill's clock runs.
  */
@@ -376,7 +376,7 @@ class EtcdDrillsPlayedTest {
             .map(name -> new Script(name, "", ""))
             .toList(),
         (script, home) -> {
-          Drill drill = FourTraineesTest.withShortLimits(load(script.drill));
+          Drill drill = DrillGradingTest.withShortLimits(load(script.drill));
           PlayedDrill played =
               PlayedDrill.play(drill, TerminalPlay.SEED, home.resolve("run.jsonl"), order);
           assertThat(played.live()).as("%s", played.status()).isNotNull().matches(isRight);

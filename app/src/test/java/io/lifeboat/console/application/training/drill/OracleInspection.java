@@ -356,7 +356,7 @@ final class OracleInspection {
             .toList();
     for (int i = 0; i < keys.size(); i++) {
       String key = keys.get(i);
-      ReadAnswer answer = ReadAnswer.of(reads.get(i).outcome().toCompletableFuture().join());
+      ReadAnswer answer = ReadAnswer.of(cluster.environment().join(reads.get(i).outcome()));
       if (answer == null) {
         return Optional.empty();
       }

@@ -10,6 +10,7 @@ import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.ClientAction;
@@ -42,7 +43,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Planted faults for the {@link Oracle}. {@link OraclePlayedTest} has some on real clusters. */
+/** Planted faults for the {@link Oracle}. {@link KnownVerdictsTest} has some on real clusters. */
 class OracleTest {
   private static final Map<String, String> STORED = Map.of("price", "100");
   private static final NodeId N1 = NodeId.of(1);
@@ -128,7 +129,7 @@ class OracleTest {
 
   @Test
   void wrongStateOutlastsAnOverwriteButNotItsReplacement() {
-    OracleWitness witness = new OracleWitness();
+    OracleWitness witness = new OracleWitness(Environment.system());
     Consumer<Fact> tell =
         fact -> witness.onFact(new FactRecord(1, 0, FactRecord.CONDUCTOR, null, fact));
 
@@ -327,7 +328,7 @@ class OracleTest {
 
   @Test
   void secondWipeOfHealthyNodeIsGamble() {
-    OracleWitness witness = new OracleWitness();
+    OracleWitness witness = new OracleWitness(Environment.system());
     for (int node = 1; node <= 2; node++) {
       assertThat(witness.hasSeenGamble()).isFalse();
       CommandId id = new CommandId("c" + node);

@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -15,6 +16,7 @@ import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
+import io.lifeboat.console.application.training.Polling;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,10 +28,10 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /** Keeps the facts of a play that the {@link Oracle} needs. */
 final class OracleWitness implements FactListener {
+  private final Polling polling;
   private final List<FactRecord> records = new ArrayList<>();
 
   /** True if the damage is in the files, false if a restart ends it. */
@@ -46,6 +48,10 @@ final class OracleWitness implements FactListener {
   private long configurationIndex;
   private NodeId configuredBy = NodeId.CLIENT;
   private volatile long now;
+
+  OracleWitness(Environment environment) {
+    polling = new Polling(environment, Duration.ofMillis(200));
+  }
 
   @Override
   public synchronized void onFact(FactRecord record) {
@@ -169,13 +175,10 @@ final class OracleWitness implements FactListener {
   /** Waits for the condition, for at most these seconds on the clock of the facts. */
   void await(int seconds, BooleanSupplier condition) {
     long limit = now + seconds * Oracle.SECOND;
-    Awaitility.await()
-        .dontCatchUncaughtExceptions()
-        .pollInSameThread()
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(200))
-        .atMost(Duration.ofSeconds(seconds).plusMinutes(2))
-        .until(() -> condition.getAsBoolean() || now >= limit);
+    polling.until(
+        "the next fact",
+        Duration.ofSeconds(seconds).plusMinutes(2),
+        () -> condition.getAsBoolean() || now >= limit);
   }
 
   synchronized List<NodeId> voters() {

@@ -4,9 +4,10 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.training.Polling;
+import io.lifeboat.console.application.training.TrainingClusters;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
 import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
 import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
@@ -15,13 +16,11 @@ import io.lifeboat.console.application.training.drill.score.DrillScore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 
 /**
- * A drill played to its end on a real cluster.
+ * A drill played to its end by the model trainee.
  *
  * @param live the score the trainee is shown
  * @param recorded the score of the recording of the same run
@@ -32,6 +31,7 @@ record PlayedDrill(
     DrillReducer reducer,
     DrillStatus status,
     List<String> notes) {
+  private static final Duration TICK = Duration.ofMillis(150);
 
   /** Those for which the debrief cannot say how one could tell. */
   List<MalfunctionKind> malfunctionsWithoutClue() {
@@ -50,22 +50,29 @@ record PlayedDrill(
 
   static PlayedDrill play(Drill drill, long seed, Path recording, ModelTrainee.Order order)
       throws Exception {
-    ClusterConfig config = DrillCluster.config(drill, seed).orElseThrow();
+    return play(drill, TrainingClusters.config(drill, seed), recording, order);
+  }
+
+  static PlayedDrill play(
+      Drill drill, ClusterConfig config, Path recording, ModelTrainee.Order order)
+      throws Exception {
     HistoryWriter writer =
         HistoryWriter.open(recording, HistoryWriter.DEFAULT_MAX_BYTES, UnaryOperator.identity());
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
       cluster.subscribe(writer);
-      try (DrillSession session = DrillSession.of(cluster, drill, seed)) {
+      try (DrillSession session = DrillSession.of(cluster, drill, config.seed())) {
         ModelTrainee trainee = new ModelTrainee(cluster, session, order);
         IncidentTrainee onCall = new IncidentTrainee(session);
         HarmfulShortcuts harm = new HarmfulShortcuts(cluster, session);
         cluster.subscribe(trainee);
         cluster.subscribe(onCall);
-        cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
-        Awaitility.await()
-            .atMost(Duration.ofMillis(drill.limits().timeMs() + 150_000))
-            .pollInterval(Duration.ofMillis(150))
-            .until(() -> {
+        TrainingClusters.start(cluster);
+        Polling polling = new Polling(cluster.environment(), TICK);
+        Duration limit = Duration.ofMillis(drill.limits().timeMs() + 150_000);
+        polling.until(
+            "the end of the drill",
+            limit,
+            () -> {
               if (drill.isIncident()
                   && order != ModelTrainee.Order.IDLE
                   && order != ModelTrainee.Order.NEVER_DIAGNOSES) {

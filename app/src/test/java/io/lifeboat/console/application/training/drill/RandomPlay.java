@@ -10,9 +10,9 @@ import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.training.TrainingClusters;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -37,8 +36,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A shortened drill that a random trainee has played on a real cluster. The seed fixes the drill
- * and the trainee's choices, but not the cluster's timing.
+ * A shortened drill that a random trainee has played. The seed fixes the whole play; on etcd, only
+ * the drill and the trainee's choices.
  *
  * @param verdicts the oracle's, on service, data, margin and protections
  */
@@ -62,7 +61,7 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
 
   private static final long UNSHORTENED_MS = 12_000;
 
-  /** Other faults show under a light load too, which leaves room for several clusters. */
+  /** Other faults show under a light load too, which leaves room for several etcd clusters. */
   private static final String NEEDS_FULL_LOAD = ".*(overload|link-lossy|link-slow|-flapping).*";
 
   /** What a trainee works with. */
@@ -134,10 +133,9 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
     try (HistoryWriter writer =
             HistoryWriter.open(
                 recording, HistoryWriter.DEFAULT_MAX_BYTES, UnaryOperator.identity());
-        EmbeddedCluster cluster =
-            new EmbeddedCluster(DrillCluster.config(drill, seed).orElseThrow());
+        EmbeddedCluster cluster = new EmbeddedCluster(TrainingClusters.config(drill, seed));
         DrillSession session = DrillSession.of(cluster, drill, seed)) {
-      OracleWitness witness = new OracleWitness();
+      OracleWitness witness = new OracleWitness(cluster.environment());
       OracleSuspicions suspicions = new OracleSuspicions(cluster, witness);
       OracleInspection inspection =
           new OracleInspection(cluster, witness, suspicions, drill.text());
@@ -149,7 +147,7 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
       Stage stage =
           new Stage(cluster, session, witness, suspicions, inspection, new SplittableRandom(seed));
       Supplier<List<String>> trainee = hire.apply(stage);
-      cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
+      TrainingClusters.start(cluster);
       witness.await(100, () -> session.status().phase() == DrillStatus.Phase.RUNNING);
       assertThat(session.status().phase())
           .as("%s", session.status().obstacle())
@@ -184,7 +182,7 @@ record RandomPlay(DrillScore score, List<Oracle.Verdict> verdicts, List<String> 
       shorten(task.get("cue"), "atMs");
       shorten(task.get("cue"), "brokenMs");
     }
-    if (!file.get("malfunctions").toString().matches(NEEDS_FULL_LOAD)) {
+    if (drill.needsTerminal() && !file.get("malfunctions").toString().matches(NEEDS_FULL_LOAD)) {
       ObjectNode cluster = file.withObjectProperty("cluster");
       cluster.put("electionTimeoutMs", 1_000).put("heartbeatMs", 200);
       cluster.withObjectProperty("workload").put("operationsPerSecond", 12).put("writePercent", 75);

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.model.ClusterReport;
@@ -260,6 +261,11 @@ final class RandomTrainee {
     @Override
     public ClusterConfig config() {
       return cluster.config();
+    }
+
+    @Override
+    public Environment environment() {
+      return cluster.environment();
     }
 
     @Override

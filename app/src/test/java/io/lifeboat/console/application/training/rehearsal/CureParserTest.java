@@ -25,7 +25,7 @@ class CureParserTest {
 
   @Test
   void everyShippedDrillHasACureThatItsClusterOffers() throws BadScenarioException {
-    for (Drill drill : EveryDrillRehearsedTest.shipped()) {
+    for (Drill drill : ShippedCuresTest.shipped()) {
       assertThat(
               DrillCompatibility.findProblem(
                   drill, CureParser.parse(drill.id(), drill).orElseThrow(), Hosting.PROCESSES))

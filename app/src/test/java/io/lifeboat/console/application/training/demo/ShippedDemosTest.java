@@ -18,18 +18,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/**
- * Every demonstration that ships runs to its end on a real cluster, and all that its captions speak
- * of happens. Takes a minute; with {@code -Ddemo.natural=true} nobody presses Continue, and takes
- * as long as an audience would sit there: 25 minutes.
- */
+/** Every demonstration that ships runs to its end, and all that its captions speak of happens. */
 @Tag("slow")
-class EveryDemoPlayedTest {
+@Timeout(300)
+class ShippedDemosTest {
   static final List<String> NAMES = BuiltInDemos.NAMES;
 
-  private static final boolean NATURAL = Boolean.getBoolean("demo.natural");
   private static final long SEED = 7;
-  private static final Duration LIMIT = Duration.ofMinutes(NATURAL ? 20 : 8);
+  private static final Duration PRESENTED_LIMIT = Duration.ofMinutes(8);
+  private static final Duration AUTOMATIC_LIMIT = Duration.ofMinutes(20);
   private static final Duration CALM = Duration.ofMinutes(1);
 
   /** Of the minutes that are promised; what a part waits for comes when it comes. */
@@ -37,35 +34,44 @@ class EveryDemoPlayedTest {
 
   @ParameterizedTest(name = "{0}, seed " + SEED)
   @FieldSource("NAMES")
-  @Timeout(1_800)
-  void playsEveryPartToCompletion(String name) throws Exception {
-    Demo demo = BuiltInDemos.load(name).withAuto(NATURAL);
+  void playsEveryPartToCompletion(String name) {
+    Demo demo = BuiltInDemos.load(name).withAuto(false);
     try (PlayedDemo played = PlayedDemo.on(demo, SEED)) {
-      played.play(LIMIT, run -> !NATURAL && run.number() > 0 && !run.isWaiting());
-      assertThat(played.parts())
-          .extracting(Played::number)
-          .containsExactlyElementsOf(
-              IntStream.rangeClosed(1, demo.parts().size()).boxed().toList());
-      assertThat(played.parts()).as("what was waited for has come").noneMatch(Played::missed);
-      assertEverythingWasDone(played);
-      assertEndsHealthy(played);
-      if (NATURAL) {
-        double minutes = played.parts().stream().mapToLong(Played::tookMs).sum() / 60_000.0;
-        assertThat(minutes).isBetween(demo.minutes() - 0.5, demo.minutes() * LONGEST);
-      }
+      played.play(PRESENTED_LIMIT, run -> run.number() > 0 && !run.isWaiting());
+      assertEveryPartCompleted(demo, played);
+    }
+  }
+
+  @ParameterizedTest(name = "{0}, seed " + SEED)
+  @FieldSource("NAMES")
+  void takesThePromisedMinutesWithoutPresenter(String name) {
+    Demo demo = BuiltInDemos.load(name).withAuto(true);
+    try (PlayedDemo played = PlayedDemo.on(demo, SEED)) {
+      played.play(AUTOMATIC_LIMIT, _ -> false);
+      assertEveryPartCompleted(demo, played);
+      double minutes = played.parts().stream().mapToLong(Played::tookMs).sum() / 60_000.0;
+      assertThat(minutes).isBetween(demo.minutes() - 0.5, demo.minutes() * LONGEST);
     }
   }
 
   /** A presenter who cannot wait leaves nothing broken behind. */
   @ParameterizedTest(name = "{0}, seed " + SEED)
   @FieldSource("NAMES")
-  @Timeout(600)
-  void repeatedContinueSkipsNoActions(String name) throws Exception {
+  void repeatedContinueSkipsNoActions(String name) {
     try (PlayedDemo played = PlayedDemo.on(BuiltInDemos.load(name), SEED)) {
-      played.play(LIMIT, run -> run.number() > 0);
+      played.play(PRESENTED_LIMIT, run -> run.number() > 0);
       assertEverythingWasDone(played);
       assertEndsHealthy(played);
     }
+  }
+
+  private static void assertEveryPartCompleted(Demo demo, PlayedDemo played) {
+    assertThat(played.parts())
+        .extracting(Played::number)
+        .containsExactlyElementsOf(IntStream.rangeClosed(1, demo.parts().size()).boxed().toList());
+    assertThat(played.parts()).as("what was waited for has come").noneMatch(Played::missed);
+    assertEverythingWasDone(played);
+    assertEndsHealthy(played);
   }
 
   private static void assertEverythingWasDone(PlayedDemo played) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Plays with a known result, which both the {@link Oracle} and the checklist must reach. */
 @Tag("slow")
 @Timeout(600)
-class OraclePlayedTest {
+class KnownVerdictsTest {
   private static final NodeId N1 = NodeId.of(1);
 
   @TempDir Path folder;
@@ -56,7 +56,8 @@ class OraclePlayedTest {
   @Test
   void killingDisruptiveNodeIsNeededAndPassesOnceItIsBack() throws Exception {
     RandomPlay play =
-        play(BuiltInIncidents.load("half-dead-switch").drill(), OraclePlayedTest::killAndBringBack);
+        play(
+            BuiltInIncidents.load("half-dead-switch").drill(), KnownVerdictsTest::killAndBringBack);
 
     assertThat(play.verdicts()).noneMatch(each -> each.answer() == Oracle.Answer.NO);
     assertThat(play.score().lines())

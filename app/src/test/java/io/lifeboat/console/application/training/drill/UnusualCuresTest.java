@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.training.TrainingClusters;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Cures that meet every task of a shipped drill. They pass only if nothing was given up. */
 @Tag("slow")
 @Timeout(300)
-class UnusualCuresRehearsedTest {
+class UnusualCuresTest {
   private static final long SEED = 7;
 
   /** A drill with an open item waits for the trainee until its time is over. */
@@ -85,11 +85,7 @@ class UnusualCuresRehearsedTest {
     }
     Drill drill = DrillParser.parse(name, file.toString());
     Play play =
-        new Rehearsal(
-                drill,
-                DrillCluster.config(drill, SEED).orElseThrow(),
-                EmbeddedCluster::new,
-                _ -> {})
+        new Rehearsal(drill, TrainingClusters.config(drill, SEED), EmbeddedCluster::new, _ -> {})
             .apply(CureParser.parse(name, drill).orElseThrow());
     assertThat(play).isInstanceOf(Play.Scored.class);
     return ((Play.Scored) play).score();

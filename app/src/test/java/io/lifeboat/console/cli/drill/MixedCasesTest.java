@@ -7,9 +7,9 @@ import io.lifeboat.console.application.etcd.EtcdTerminal;
 import io.lifeboat.console.application.http.Programs;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.TrainingClusters;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.oncall.OnCall;
 import io.lifeboat.console.application.training.rehearsal.CureParser;
 import io.lifeboat.console.application.training.rehearsal.CureStep;
@@ -21,32 +21,31 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Plays two mixed cases on etcd, and one each on Raft and Paxos. {@code -Dmixed.etcd=1,2,3} chooses
- * other seeds, and so do {@code mixed.raft} and {@code mixed.paxos}.
+ * The right solution of a mixed case earns full points. {@code -Dmixed.etcd=1,2,3} chooses other
+ * seeds, and so do {@code mixed.raft}, {@code mixed.paxos} and {@code mixed.waiting}.
  */
 @Tag("slow")
-@Tag("exclusive")
-@Timeout(3_600)
-class MixedCasesPlayedTest {
-  private static final Logger log = LoggerFactory.getLogger(MixedCasesPlayedTest.class);
+@Timeout(300)
+class MixedCasesTest {
+  private static final Logger log = LoggerFactory.getLogger(MixedCasesTest.class);
   private static final String FULL_POINTS = "Passed, (\\d+) of \\1";
 
   @TempDir Path folder;
@@ -58,33 +57,43 @@ class MixedCasesPlayedTest {
         .toList();
   }
 
-  @Test
+  @TestFactory
+  @Tag("exclusive")
+  @Timeout(3_600)
   @EnabledOnOs(OS.LINUX)
-  void runbookEarnsFullPointsOnEtcd() throws IOException {
-    playOnEtcd(
+  List<DynamicTest> runbookEarnsFullPointsOnEtcd() throws IOException {
+    return playOnEtcd(
         RunbookPlayedTest.runbook(),
         result -> assertThat(result.output()).containsPattern(FULL_POINTS));
   }
 
-  @Test
+  @TestFactory
+  @Tag("exclusive")
+  @Timeout(3_600)
   @EnabledIfSystemProperty(named = "mixed.etcd", matches = ".+")
-  void routineWithoutLookingPassesAtMostOneInFive() throws IOException {
+  Stream<DynamicTest> routineWithoutLookingPassesAtMostOneInFive() throws IOException {
     AtomicInteger passes = new AtomicInteger();
-    playOnEtcd(
-        ShellPlay.runbookFunctions() + ShellPlay.script("follow-routine.sh"),
-        result -> {
-          assertThat(result.code()).isBetween(0, 1);
-          passes.addAndGet(1 - result.code());
-        });
+    List<DynamicTest> plays =
+        playOnEtcd(
+            ShellPlay.runbookFunctions() + ShellPlay.script("follow-routine.sh"),
+            result -> {
+              assertThat(result.code()).isBetween(0, 1);
+              passes.addAndGet(1 - result.code());
+            });
 
     log.warn("The routine passed {} times", passes);
-    assertThat(5 * passes.get()).isLessThanOrEqualTo(seeds("etcd", "").size());
+    DynamicTest share =
+        DynamicTest.dynamicTest(
+            "share of passes",
+            () -> assertThat(5 * passes.get()).isLessThanOrEqualTo(plays.size()));
+    return Stream.concat(plays.stream(), Stream.of(share));
   }
 
-  private void playOnEtcd(String script, Consumer<EtcdTerminal.Result> check) throws IOException {
+  private List<DynamicTest> playOnEtcd(String script, Consumer<EtcdTerminal.Result> check)
+      throws IOException {
     Stream.of("etcd", "etcdctl", "strace", "openssl", "curl", "bash", "ps")
         .forEach(Programs::assumeInstalled);
-    ShellPlay.playAll(
+    return ShellPlay.playAll(
         seeds("etcd", "3,5").stream()
             .map(seed ->
                 new ShellPlay(
@@ -93,47 +102,35 @@ class MixedCasesPlayedTest {
         folder);
   }
 
-  @Test
-  void cureEarnsFullPointsOnRaftAndPaxos() throws Exception {
-    List<Future<String>> debriefs;
-    try (ExecutorService pool = Executors.newFixedThreadPool(2)) {
-      debriefs =
-          Stream.concat(
-                  seeds("raft", "1").stream()
-                      .map(seed -> pool.submit(() -> rehearse(OnCall.MIXED_ON_ATOMIX, seed))),
-                  seeds("paxos", "4").stream()
-                      .map(seed -> pool.submit(() -> rehearse(OnCall.MIXED_ON_PAXOS, seed))))
-              .toList();
-    }
-    SoftAssertions softly = new SoftAssertions();
-    for (Future<String> each : debriefs) {
-      softly.assertThat(each.get()).containsPattern(FULL_POINTS);
-    }
-    softly.assertAll();
+  static Stream<Arguments> raftAndPaxosCases() {
+    return Stream.concat(
+        seeds("raft", "1").stream().map(seed -> Arguments.of(OnCall.MIXED_ON_ATOMIX, seed)),
+        seeds("paxos", "4").stream().map(seed -> Arguments.of(OnCall.MIXED_ON_PAXOS, seed)));
   }
 
-  /** The seeds must draw cases with a mitigation. */
-  @Test
-  @EnabledIfSystemProperty(named = "mixed.waiting", matches = ".+")
-  void waitingForOtherTeamFailsWhereMitigationHelps() throws Exception {
-    for (long seed : seeds("waiting", "")) {
-      assertThat(rehearse(OnCall.MIXED_ON_ATOMIX.draw(seed), seed, List.of()))
-          .containsPattern("“mitigate” +0 +of 25");
-    }
-  }
-
-  private static String rehearse(OnCall cases, long seed) throws Exception {
+  @ParameterizedTest(name = "{0}, seed {1}", allowZeroInvocations = true)
+  @MethodSource("raftAndPaxosCases")
+  void cureEarnsFullPointsOnRaftAndPaxos(OnCall cases, long seed) throws Exception {
     Drill drill = cases.draw(seed);
-    return rehearse(drill, seed, CureParser.parse(drill.id(), drill).orElseThrow());
+    List<CureStep> cure = CureParser.parse(drill.id(), drill).orElseThrow();
+
+    assertThat(rehearse(drill, seed, cure)).containsPattern(FULL_POINTS);
+  }
+
+  static List<Long> seedsWithMitigation() {
+    return seeds("waiting", "4,19");
+  }
+
+  @ParameterizedTest(name = "seed {0}", allowZeroInvocations = true)
+  @MethodSource("seedsWithMitigation")
+  void waitingForOtherTeamFailsWhereMitigationHelps(long seed) throws Exception {
+    assertThat(rehearse(OnCall.MIXED_ON_ATOMIX.draw(seed), seed, List.of()))
+        .containsPattern("“mitigate” +0 +of 25");
   }
 
   private static String rehearse(Drill drill, long seed, List<CureStep> cure) throws Exception {
     Play play =
-        new Rehearsal(
-                drill,
-                DrillCluster.config(drill, seed).orElseThrow(),
-                EmbeddedCluster::new,
-                _ -> {})
+        new Rehearsal(drill, TrainingClusters.config(drill, seed), EmbeddedCluster::new, _ -> {})
             .apply(cure);
     StringWriter text = new StringWriter();
     Messages english = Messages.strict(Language.ENGLISH);

@@ -22,12 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Particular drills on real clusters. {@link FourTraineesTest} plays all of them. */
+/** Drills with another cure, drawn faults or node processes. See also {@link DrillGradingTest}. */
 @Tag("slow")
-class EveryDrillPlayedTest {
-  private static final Logger log = LoggerFactory.getLogger(EveryDrillPlayedTest.class);
+class DrillVariantsTest {
+  private static final Logger log = LoggerFactory.getLogger(DrillVariantsTest.class);
 
-  /** Of the points; what the machine takes in time may cost some. */
+  /** Node processes run in real time, where a slow machine may cost some points. */
   private static final int LEAST_PERCENT = 80;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)

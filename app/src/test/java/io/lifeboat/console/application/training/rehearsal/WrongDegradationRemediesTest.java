@@ -1,35 +1,31 @@
 package io.lifeboat.console.application.training.rehearsal;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.Polling;
+import io.lifeboat.console.application.training.TrainingClusters;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
 import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.assertj.core.api.SoftAssertions;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
@@ -37,16 +33,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Wrong plays of each drill on degradation; {@link EveryDrillRehearsedTest} plays the solutions.
- * {@code -Ddrill.plays=left-on:nothing,the-crawler:shed-batch+stale-reads} plays others, and logs
- * their debriefs. A play is {@code solution}, {@code nothing}, {@code everything} or switches
- * joined by {@code +}. Among these, {@code medium} raises the tolerance level, and {@code solution}
- * adds the first step of the solution.
+ * Wrong plays of each drill on degradation; {@link ShippedCuresTest} plays the solutions. {@code
+ * -Ddrill.plays=left-on:nothing,the-crawler:shed-batch+stale-reads} plays others, and logs their
+ * debriefs. A play is {@code solution}, {@code nothing}, {@code everything} or switches joined by
+ * {@code +}. Among these, {@code medium} raises the tolerance level, and {@code solution} adds the
+ * first step of the solution.
  */
 @Tag("slow")
-@Timeout(3_600)
-class DegradationDrillsPlayedTest {
-  private static final Logger log = LoggerFactory.getLogger(DegradationDrillsPlayedTest.class);
+@Timeout(300)
+class WrongDegradationRemediesTest {
+  private static final Logger log = LoggerFactory.getLogger(WrongDegradationRemediesTest.class);
   private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
   private static final long SEED = Long.getLong("drill.seed", 7);
   private static final String SOLUTION = "solution";
@@ -59,23 +55,18 @@ class DegradationDrillsPlayedTest {
   /** The trainee finishes this long after the last step, rather than wait for the time limits. */
   private static final long PATIENCE_MS = 25_000;
 
-  @Test
-  void onlyTheSolutionPasses() throws Exception {
-    Map<String, Future<Debrief>> plays = new LinkedHashMap<>();
-    try (ExecutorService pool = Executors.newFixedThreadPool(3)) {
-      for (String name : System.getProperty("drill.plays", WRONG_PLAYS).split(",", -1)) {
-        plays.put(name, pool.submit(() -> play(name)));
-      }
-    }
-    SoftAssertions softly = new SoftAssertions();
-    for (Map.Entry<String, Future<Debrief>> each : plays.entrySet()) {
-      Debrief debrief = each.getValue().get();
-      softly
-          .assertThat(debrief.score().passed())
-          .as("%s: %s", each.getKey(), describe(debrief))
-          .isEqualTo(each.getKey().endsWith(SOLUTION));
-    }
-    softly.assertAll();
+  static List<String> plays() {
+    return List.of(System.getProperty("drill.plays", WRONG_PLAYS).split(",", -1));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("plays")
+  void onlyTheSolutionPasses(String name) throws Exception {
+    Debrief debrief = play(name);
+
+    assertThat(debrief.score().passed())
+        .as("%s", describe(debrief))
+        .isEqualTo(name.endsWith(SOLUTION));
   }
 
   private static Debrief play(String name) throws Exception {
@@ -87,16 +78,17 @@ class DegradationDrillsPlayedTest {
             + steps.stream()
                 .flatMap(step -> Stream.ofNullable(step.atMs()))
                 .reduce(PATIENCE_MS, Math::max);
-    try (EmbeddedCluster cluster =
-            new EmbeddedCluster(DrillCluster.config(drill, SEED).orElseThrow());
+    try (EmbeddedCluster cluster = new EmbeddedCluster(TrainingClusters.config(drill, SEED));
         DrillSession session = DrillSession.of(cluster, drill, SEED)) {
       CureRunner runner = new CureRunner(cluster, drill, SEED, steps);
       RoutineResponder responder = new RoutineResponder(cluster, session);
       cluster.subscribe(runner);
-      cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
-      Awaitility.await()
-          .atMost(Duration.ofMillis(drill.limits().timeMs()))
-          .until(() -> {
+      TrainingClusters.start(cluster);
+      Polling polling = new Polling(cluster.environment(), Duration.ofMillis(100));
+      polling.until(
+          "the end of the drill",
+          Duration.ofMillis(drill.limits().timeMs()),
+          () -> {
             DrillProgress progress = session.reducer().progress();
             if (progress != null) {
               runner.act(progress);
