@@ -44,7 +44,6 @@ class DrillGradingTest {
   private static final Logger log = LoggerFactory.getLogger(DrillGradingTest.class);
   private static final Messages ENGLISH = Messages.strict(Language.ENGLISH);
   private static final long SEED = 7;
-  private static final int CAREFUL_PERCENT = 90;
 
   /** The limit of a task that a trainee does at once or never. */
   private static final long SHORT_LIMIT_MS = 12_000;
@@ -90,14 +89,14 @@ class DrillGradingTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource({"shipped", "onCall"})
-  void carefulTraineeGetsNinetyPercent(SeededDrill each) throws Exception {
-    assertCareful(play(each.drill(), each.seed(), Order.AS_ASKED));
+  void carefulTraineeGetsFullScore(SeededDrill each) throws Exception {
+    assertPassed(play(each.drill(), each.seed(), Order.AS_ASKED), 100);
   }
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("shipped")
   void repairingBeforeDiagnosingGetsNinetyPercent(SeededDrill each) throws Exception {
-    assertCareful(play(each.drill(), each.seed(), Order.REPAIR_FIRST));
+    assertPassed(play(each.drill(), each.seed(), Order.REPAIR_FIRST), 90);
   }
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
@@ -123,11 +122,11 @@ class DrillGradingTest {
     assertNotPassed(play(withShortLimits(each.drill()), each.seed(), Order.IDLE));
   }
 
-  private static void assertCareful(PlayedDrill played) {
+  private static void assertPassed(PlayedDrill played, int leastPercent) {
     String notes = describe(played);
     assertThat(played.live().end()).as(notes).isEqualTo(DrillEnd.DONE);
     assertThat(played.live().passed()).as(notes).isTrue();
-    assertThat(played.live().percent()).as(notes).isGreaterThanOrEqualTo(CAREFUL_PERCENT);
+    assertThat(played.live().percent()).as(notes).isGreaterThanOrEqualTo(leastPercent);
     assertThat(played.reducer().progress().malfunctions())
         .as(notes)
         .allMatch(each -> each.diagnosedMicros() != null);
