@@ -15,6 +15,13 @@ import io.lifeboat.console.architecture.canary.application.Prints;
 import io.lifeboat.console.architecture.canary.application.PrintsATrace;
 import io.lifeboat.console.architecture.canary.application.Sleeps;
 import io.lifeboat.console.architecture.canary.application.SleepsInUnits;
+import io.lifeboat.console.architecture.canary.application.state.ReadsTheClock;
+import io.lifeboat.console.architecture.canary.cluster.runtime.HasNoFixedOrder;
+import io.lifeboat.console.architecture.canary.cluster.runtime.Parks;
+import io.lifeboat.console.architecture.canary.cluster.runtime.RollsItsOwnDice;
+import io.lifeboat.console.architecture.canary.cluster.runtime.StartsAThread;
+import io.lifeboat.console.architecture.canary.cluster.runtime.UsesTheCommonPool;
+import io.lifeboat.console.architecture.canary.cluster.runtime.WaitsForAFuture;
 import io.lifeboat.console.architecture.canary.ui.kit.control.BindsItsStyle;
 import io.lifeboat.console.architecture.canary.ui.kit.control.StylesItself;
 import io.lifeboat.console.architecture.canary.ui.pages.data.log.HandsOverRunLater;
@@ -93,6 +100,22 @@ final class HouseRulesTest {
   }
 
   @TestFactory
+  Stream<DynamicTest> onlyEnvironmentOwnsTime() {
+    return guardedInMain(
+        EnvironmentRules.onlyEnvironmentOwnsTime("io.lifeboat.cluster", CONSOLE + ".application"),
+        EnvironmentRules.onlyEnvironmentOwnsTime(
+            Canaries.ROOT + ".cluster", Canaries.ROOT + ".application"),
+        Set.of(
+            ReadsTheClock.class,
+            StartsAThread.class,
+            UsesTheCommonPool.class,
+            WaitsForAFuture.class,
+            Parks.class,
+            RollsItsOwnDice.class,
+            HasNoFixedOrder.class));
+  }
+
+  @TestFactory
   @SuppressWarnings("deprecation") // names its canary
   Stream<DynamicTest> nothingIsDeprecated() {
     return guardedInMain(
@@ -154,6 +177,11 @@ final class HouseRulesTest {
   }
 
   private static Stream<DynamicTest> guardedInMain(ArchRule rule, Set<Class<?>> offenders) {
+    return guardedInMain(rule, rule, offenders);
+  }
+
+  private static Stream<DynamicTest> guardedInMain(
+      ArchRule rule, ArchRule canary, Set<Class<?>> offenders) {
     return Stream.of(
         dynamicTest(
             "holds",
@@ -163,7 +191,7 @@ final class HouseRulesTest {
               rule.check(main);
             }),
         dynamicTest(
-            "finds its canary", () -> Canaries.assertFound(rule, Canaries.CLASSES, offenders)));
+            "finds its canary", () -> Canaries.assertFound(canary, Canaries.CLASSES, offenders)));
   }
 
   private static Stream<DynamicTest> guarded(

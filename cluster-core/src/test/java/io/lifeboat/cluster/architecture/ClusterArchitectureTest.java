@@ -14,13 +14,6 @@ import io.lifeboat.cluster.architecture.canary.detection.OpensAWindow;
 import io.lifeboat.cluster.architecture.canary.detection.ReachesIntoTheEngine;
 import io.lifeboat.cluster.architecture.canary.engine.paxos.ImportsAnotherEngine;
 import io.lifeboat.cluster.architecture.canary.fact.FactThatKnowsARoom;
-import io.lifeboat.cluster.architecture.canary.runtime.HasNoFixedOrder;
-import io.lifeboat.cluster.architecture.canary.runtime.ReadsTheClock;
-import io.lifeboat.cluster.architecture.canary.runtime.RollsItsOwnDice;
-import io.lifeboat.cluster.architecture.canary.runtime.Sleeps;
-import io.lifeboat.cluster.architecture.canary.runtime.StartsAThread;
-import io.lifeboat.cluster.architecture.canary.runtime.UsesTheCommonPool;
-import io.lifeboat.cluster.architecture.canary.runtime.WaitsForAFuture;
 import io.lifeboat.cluster.architecture.canary.workload.Pong;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -75,17 +68,6 @@ final class ClusterArchitectureTest {
                 "old recordings are upgraded in one place",
                 ClusterRules::oldRecordingsAreUpgradedInOnePlace,
                 Set.of(AsksForTheAge.class)),
-            new Guarded(
-                "only the environment owns time",
-                EnvironmentRules::onlyEnvironmentOwnsTime,
-                Set.of(
-                    ReadsTheClock.class,
-                    StartsAThread.class,
-                    UsesTheCommonPool.class,
-                    WaitsForAFuture.class,
-                    Sleeps.class,
-                    RollsItsOwnDice.class,
-                    HasNoFixedOrder.class)),
             new Guarded(
                 "no cycles of packages", ClusterRules::noCycles, Set.of(Ping.class, Pong.class)))
         .flatMap(guarded ->

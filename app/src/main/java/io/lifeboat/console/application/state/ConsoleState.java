@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -67,7 +68,7 @@ public record ConsoleState(
 
   public ConsoleState {
     nodes = List.copyOf(nodes);
-    switchesOn = Set.copyOf(switchesOn);
+    switchesOn = ImmutableSet.copyOf(switchesOn);
   }
 
   /** The state before the first fact. */

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BreakerState;
@@ -65,7 +66,7 @@ public record DegradationState(
           null);
 
   public DegradationState {
-    switches = Map.copyOf(switches);
+    switches = ImmutableMap.copyOf(switches);
     treatments = List.copyOf(treatments);
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.CertificateInfo;
 import io.lifeboat.cluster.model.NodeId;
@@ -83,7 +84,7 @@ public record DeploymentState(
   private static <K, V> Map<K, V> with(Map<K, V> before, K key, V value) {
     Map<K, V> next = new HashMap<>(before);
     next.put(key, value);
-    return Map.copyOf(next);
+    return ImmutableMap.copyOf(next);
   }
 
   public Optional<Fact.HostClock> clockOf(NodeId node) {

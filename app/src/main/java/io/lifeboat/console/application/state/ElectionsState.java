@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
@@ -38,7 +39,7 @@ public record ElectionsState(
   /** A term with two or more candidates, none of which can still win (§5.2). */
   public record SplitVote(long term, Set<NodeId> candidates) {
     public SplitVote {
-      candidates = Set.copyOf(candidates);
+      candidates = ImmutableSet.copyOf(candidates);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
@@ -36,7 +37,7 @@ public record LinksState(
       new LinksState(Set.of(), Map.of(), MessageRates.NONE, List.of(), 0, List.of());
 
   public LinksState {
-    cut = Set.copyOf(cut);
+    cut = ImmutableSet.copyOf(cut);
     known = LinkMap.copyOf(known);
     recent = List.copyOf(recent);
     inFlight = List.copyOf(inFlight);

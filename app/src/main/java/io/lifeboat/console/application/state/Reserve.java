@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.command.NemesisCommand.SlowDisk;
 import io.lifeboat.cluster.model.Link;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Reserve(Set<NodeId> slowNodes, Set<Link> slowLinks) {
   private static final Set<AlarmKind> SIGNS_OF_SLOW_NODE =
-      Set.of(AlarmKind.SLOW_DISK, AlarmKind.REPLICA_LAGGING, AlarmKind.DISK_FULL);
+      ImmutableSet.of(AlarmKind.SLOW_DISK, AlarmKind.REPLICA_LAGGING, AlarmKind.DISK_FULL);
 
   /** A disk keeps up if it can do more writes a second than this, and than the load asks for. */
   private static final int LEAST_WRITES_PER_SECOND = 100;

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.degradation.GatewayRules;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.AttemptFigures;
@@ -47,9 +48,9 @@ public record TrafficSummary(
   private static final long WINDOW_MICROS = 2_000_000;
 
   public TrafficSummary {
-    classes = Map.copyOf(classes);
-    priorities = Map.copyOf(priorities);
-    p99Ms = Map.copyOf(p99Ms);
+    classes = ImmutableMap.copyOf(classes);
+    priorities = ImmutableMap.copyOf(priorities);
+    p99Ms = ImmutableMap.copyOf(p99Ms);
   }
 
   public static Optional<TrafficSummary> of(ConsoleState state) {

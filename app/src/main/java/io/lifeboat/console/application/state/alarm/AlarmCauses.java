@@ -14,6 +14,7 @@ import static io.lifeboat.console.application.state.alarm.AlarmKind.QUORUM_MARGI
 import static io.lifeboat.console.application.state.alarm.AlarmKind.REPLICA_NOT_APPLYING;
 import static io.lifeboat.console.application.state.alarm.AlarmKind.SERVICE_UNAVAILABLE;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -28,7 +29,7 @@ import java.util.Set;
  */
 record AlarmCauses(boolean severalMissing) {
   private static final Set<AlarmKind> AFTER_REFUSAL =
-      Set.of(
+      ImmutableSet.of(
           AlarmKind.CERTIFICATE_EXPIRING,
           LINK_DEGRADED,
           AlarmKind.REPLICA_LAGGING,
@@ -36,7 +37,7 @@ record AlarmCauses(boolean severalMissing) {
           QUORUM_MARGIN_ZERO);
 
   private static final Set<AlarmKind> AFTER_SLOW_DISK =
-      Set.of(
+      ImmutableSet.of(
           LINK_DEGRADED,
           AlarmKind.REPLICA_LAGGING,
           REPLICA_NOT_APPLYING,
@@ -44,7 +45,8 @@ record AlarmCauses(boolean severalMissing) {
           LEADER_FLAPPING);
 
   private static final Set<AlarmKind> OVERLOAD =
-      Set.of(EMERGENCY, BREAKER_OPEN, AlarmKind.REQUESTS_FAILING, DEGRADED, AlarmKind.SHED_RATE);
+      ImmutableSet.of(
+          EMERGENCY, BREAKER_OPEN, AlarmKind.REQUESTS_FAILING, DEGRADED, AlarmKind.SHED_RATE);
 
   /** A failure raises its client-facing alarms within this time. */
   private static final long AT_ONCE_MICROS = 15_000_000;

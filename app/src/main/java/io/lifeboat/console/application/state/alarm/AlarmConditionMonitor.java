@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.alarm;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
@@ -72,7 +73,7 @@ record AlarmConditionMonitor(
           null);
 
   AlarmConditionMonitor {
-    signals = Map.copyOf(signals);
+    signals = ImmutableMap.copyOf(signals);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.alarm;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
@@ -90,7 +91,7 @@ public record AlarmContext(
 
   public AlarmContext {
     replicas = List.copyOf(replicas);
-    cut = Set.copyOf(cut);
+    cut = ImmutableSet.copyOf(cut);
     broken = List.copyOf(broken);
     conditions = List.copyOf(conditions);
   }

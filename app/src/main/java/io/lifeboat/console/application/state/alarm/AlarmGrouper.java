@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.alarm;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.console.application.state.alarm.AlarmCauses.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +22,7 @@ final class AlarmGrouper {
 
   /** Damaged data must always be reported, however quickly it was repaired. */
   private static final Set<AlarmKind> NEVER_BRIEF =
-      Set.of(
+      ImmutableSet.of(
           AlarmKind.SAFETY_BROKEN,
           AlarmKind.REPLICA_DIFFERS,
           AlarmKind.CANNOT_TELL,

@@ -21,6 +21,7 @@ import static io.lifeboat.console.application.state.alarm.AlarmTrait.PER_NODE;
 import static io.lifeboat.console.application.state.alarm.AlarmTrait.REFUSES_WRITES;
 import static io.lifeboat.console.application.state.alarm.AlarmTrait.SYMPTOM;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.KeysByName;
@@ -123,7 +124,7 @@ public enum AlarmKind {
     this.onDelayMs = onDelayMs;
     this.onDelayElectionTimeouts = onDelayElectionTimeouts;
     this.offDelayMs = offDelayMs;
-    this.traits = Set.of(traits);
+    this.traits = ImmutableSet.copyOf(traits);
   }
 
   public static AlarmKind of(StoreAlarmKind kind) {

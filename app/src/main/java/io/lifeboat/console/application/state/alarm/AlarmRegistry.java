@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.alarm;
 
+import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -100,7 +101,8 @@ final class AlarmRegistry {
         observed.add(key);
       }
     }
-    return step(observed, key -> new AlarmInput.Observed(found.get(key)), Map.copyOf(found), now);
+    return step(
+        observed, key -> new AlarmInput.Observed(found.get(key)), ImmutableMap.copyOf(found), now);
   }
 
   /** Applies an operator's response. */

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.alarm;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
@@ -62,8 +63,8 @@ public sealed interface AlarmSubject {
       case Cluster _, Property _ -> Set.of();
       case Node(var node) -> Set.of(node);
       case Disk(var node, _) -> Set.of(node);
-      case Link(var a, var b) -> Set.of(a, b);
-      case Group(var members) -> Set.copyOf(members);
+      case Link(var a, var b) -> ImmutableSet.of(a, b);
+      case Group(var members) -> ImmutableSet.copyOf(members);
     };
   }
 }

@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.state.alarm;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fact.LinkTraffic;
@@ -40,8 +42,8 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
   static final LinkHealth NONE = new LinkHealth(Map.of(), LinkMap.empty(), Set.of());
 
   LinkHealth {
-    wholeSince = Map.copyOf(wholeSince);
-    bad = Set.copyOf(bad);
+    wholeSince = ImmutableMap.copyOf(wholeSince);
+    bad = ImmutableSet.copyOf(bad);
   }
 
   /**

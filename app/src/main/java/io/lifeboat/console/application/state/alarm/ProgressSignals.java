@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.alarm;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
@@ -19,7 +20,7 @@ import java.util.Set;
 record ProgressSignals(
     NodeMap<Long> lagging, NodeMap<Long> stalled, long atMicros, long dueMicros) {
   static final Set<AlarmKind> KINDS =
-      Set.of(AlarmKind.REPLICA_LAGGING, AlarmKind.REPLICA_NOT_APPLYING);
+      ImmutableSet.of(AlarmKind.REPLICA_LAGGING, AlarmKind.REPLICA_NOT_APPLYING);
 
   static final ProgressSignals NONE =
       new ProgressSignals(NodeMap.empty(), NodeMap.empty(), Long.MIN_VALUE, Long.MAX_VALUE);

@@ -1,11 +1,11 @@
 package io.lifeboat.console.application.state.narration;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.console.application.text.CommandMsg;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +34,7 @@ public enum CommandKey {
   UNIT;
 
   private static final Map<String, CommandMsg> MESSAGES =
-      Stream.of(CommandMsg.values()).collect(Collectors.toUnmodifiableMap(Enum::name, key -> key));
+      Stream.of(CommandMsg.values()).collect(ImmutableMap.toImmutableMap(Enum::name, key -> key));
 
   public CommandMsg of(Enum<?> constant) {
     return of(constant.name());

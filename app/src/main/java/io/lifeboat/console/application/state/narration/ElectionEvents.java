@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state.narration;
 
 import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Failover;
@@ -277,7 +278,7 @@ final class ElectionEvents {
             Severity.NOTICE,
             Text.of(FactsMsg.FIRST_WRITE, f.leader(), f.term()),
             reason,
-            Set.of(NodeId.CLIENT, f.leader()))
+            ImmutableSet.of(NodeId.CLIENT, f.leader()))
         .withCauses(causeFinder);
   }
 

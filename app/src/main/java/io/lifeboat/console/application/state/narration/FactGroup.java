@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.narration;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
@@ -30,7 +31,7 @@ record FactGroup(
     long lastMicros) {
 
   FactGroup {
-    links = Set.copyOf(links);
+    links = ImmutableSet.copyOf(links);
     nodes = NodeSet.copyOf(nodes);
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.narration;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.NodeId;
@@ -7,7 +8,6 @@ import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Describes messages that are separate facts. Repeated ones are combined into one line. */
@@ -140,6 +140,6 @@ final class MessageEvents {
         Severity.NOTICE,
         Text.of(title, Long.toString(message.id()), LinkFormatter.of(message)),
         Text.of(why),
-        Set.of(message.from(), message.to()));
+        ImmutableSet.of(message.from(), message.to()));
   }
 }

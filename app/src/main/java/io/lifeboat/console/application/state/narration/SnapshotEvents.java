@@ -2,6 +2,7 @@ package io.lifeboat.console.application.state.narration;
 
 import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.MessageKind;
@@ -12,7 +13,6 @@ import io.lifeboat.console.application.state.SnapshotTransfer;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Describes slow snapshot transfers. A transfer is reported after ten seconds, each time its
@@ -107,6 +107,6 @@ final class SnapshotEvents {
         Severity.NOTICE,
         title,
         Text.of(FactsMsg.SNAPSHOT_WHY, transfer.from(), transfer.to()),
-        Set.of(transfer.from(), transfer.to()));
+        ImmutableSet.of(transfer.from(), transfer.to()));
   }
 }

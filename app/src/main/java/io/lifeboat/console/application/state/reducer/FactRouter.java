@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.reducer;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -283,7 +284,7 @@ record FactRouter(StateBuilder builder) {
     } else {
       next.remove(f.name());
     }
-    builder.switchesOn = Set.copyOf(next);
+    builder.switchesOn = ImmutableSet.copyOf(next);
   }
 
   private void onGatewayFigures(Fact.GatewayFigures f) {

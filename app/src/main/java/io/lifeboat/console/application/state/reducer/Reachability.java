@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.state.reducer;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.DetectionState;
@@ -38,9 +40,9 @@ record Reachability(
   private static final long NOTED_EVERY_MICROS = 100 * MICROS_PER_MS;
 
   Reachability {
-    spokeMicros = Map.copyOf(spokeMicros);
-    awaited = Set.copyOf(awaited);
-    unreachable = Set.copyOf(unreachable);
+    spokeMicros = ImmutableMap.copyOf(spokeMicros);
+    awaited = ImmutableSet.copyOf(awaited);
+    unreachable = ImmutableSet.copyOf(unreachable);
   }
 
   /** Whether the reachability of every member is known. */

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.state.reducer;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.checker.SafetyChecker;
 import io.lifeboat.cluster.fact.ClusterState;
@@ -14,7 +15,6 @@ import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,7 +96,8 @@ final class ReducerStep {
   /** A node that restarts reports the members that it already had. */
   private static boolean isChange(Fact.ConfigurationChanged f, Membership before) {
     MemberConfiguration own = before.reported().getOrDefault(f.node(), before.current());
-    return f.index() > 0 && !Set.copyOf(own.members()).equals(Set.copyOf(f.members()));
+    return f.index() > 0
+        && !ImmutableSet.copyOf(own.members()).equals(ImmutableSet.copyOf(f.members()));
   }
 
   /** The state after all facts so far. */

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.demo;
 
+import com.google.common.collect.ImmutableMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public record TalkFigures(
   static final TalkFigures NONE = new TalkFigures(0, Map.of(), 0, 0, true);
 
   public TalkFigures {
-    shown = Map.copyOf(shown);
+    shown = ImmutableMap.copyOf(shown);
   }
 
   /** A part that is shown again, as after a question, keeps the figure that it taught with. */

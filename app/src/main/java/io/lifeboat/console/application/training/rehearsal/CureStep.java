@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.rehearsal;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.state.MalfunctionKind;
@@ -26,7 +27,7 @@ public record CureStep(
     @Nullable String task,
     @Nullable MalfunctionKind malfunction) {
   public CureStep {
-    onFaulty = Map.copyOf(onFaulty);
+    onFaulty = ImmutableMap.copyOf(onFaulty);
   }
 
   boolean isFor(MalfunctionKind kind) {

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.debrief;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
@@ -54,7 +55,7 @@ record MalfunctionEnd(
         statuses(node, struck).dropWhile(each -> each.value().isUp()).toList();
     return sinceDown.isEmpty()
         ? faultsEnded()
-        : first(sinceDown.stream(), Set.of(NodeStatus.RUNNING, NodeStatus.REMOVED));
+        : first(sinceDown.stream(), ImmutableSet.of(NodeStatus.RUNNING, NodeStatus.REMOVED));
   }
 
   /** A fault no longer matters without its nodes, and a link goes with either end. */
@@ -129,6 +130,6 @@ record MalfunctionEnd(
 
   private static boolean fits(FaultSpan fault, StartedMalfunction malfunction) {
     return malfunction.atMicros() <= fault.fromMicros()
-        && Set.copyOf(fault.targets()).equals(Set.copyOf(malfunction.nodes()));
+        && ImmutableSet.copyOf(fault.targets()).equals(ImmutableSet.copyOf(malfunction.nodes()));
   }
 }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.file;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
@@ -21,7 +22,7 @@ public final class CommandNames {
 
   /** Drill files have one name for these faults. */
   private static final Set<String> HAZARDS =
-      Set.of(
+      ImmutableSet.of(
           "lose-host",
           "exhaust-memory",
           "fill-disk",

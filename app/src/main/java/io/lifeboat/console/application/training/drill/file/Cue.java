@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.file;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.BilingualText;
 import java.util.Set;
@@ -20,7 +21,7 @@ public record Cue(When when, BilingualText words) {
   /** One of these alarms was raised after the first malfunction started. */
   public record Raised(Set<AlarmKind> alarms) implements When {
     public Raised {
-      alarms = Set.copyOf(alarms);
+      alarms = ImmutableSet.copyOf(alarms);
     }
   }
 

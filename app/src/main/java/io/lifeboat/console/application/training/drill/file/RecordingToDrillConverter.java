@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.file;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Arguments;
@@ -152,7 +153,7 @@ public final class RecordingToDrillConverter {
           .ifPresent(share -> step.put("searchPercent", share));
     }
     long durationMs = command instanceof NemesisCommand.Inject fault ? fault.durationMs() : 0;
-    boolean addsLoad = Set.of("load-burst", "overload").contains(kind.word());
+    boolean addsLoad = ImmutableSet.of("load-burst", "overload").contains(kind.word());
     return withDuration(step, addsLoad && durationMs == 0 ? LOAD_MS : durationMs);
   }
 

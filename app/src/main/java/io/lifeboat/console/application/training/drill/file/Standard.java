@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.file;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.NodeId;
@@ -59,7 +60,7 @@ public sealed interface Standard {
    */
   record Acknowledge(Set<AlarmKind> alarms) implements Timed {
     public Acknowledge {
-      alarms = Set.copyOf(alarms);
+      alarms = ImmutableSet.copyOf(alarms);
     }
 
     public boolean matches(AlarmKind alarm) {
@@ -82,7 +83,7 @@ public sealed interface Standard {
   record Act(List<String> commands, Set<NodeId> nodes) implements Timed {
     public Act {
       commands = List.copyOf(commands);
-      nodes = Set.copyOf(nodes);
+      nodes = ImmutableSet.copyOf(nodes);
     }
 
     public boolean isMetBy(Command command) {
@@ -97,7 +98,7 @@ public sealed interface Standard {
   /** One of these service levels is in force. */
   record Level(Set<ServiceLevel> levels) implements Timed {
     public Level {
-      levels = Set.copyOf(levels);
+      levels = ImmutableSet.copyOf(levels);
     }
   }
 
@@ -155,9 +156,9 @@ public sealed interface Standard {
       Set<NodeId> nodes, Set<NodeId> without, Set<HistoryOrigin> from, boolean newIds, long heldMs)
       implements Timed {
     public Members {
-      nodes = Set.copyOf(nodes);
-      without = Set.copyOf(without);
-      from = Set.copyOf(from);
+      nodes = ImmutableSet.copyOf(nodes);
+      without = ImmutableSet.copyOf(without);
+      from = ImmutableSet.copyOf(from);
     }
   }
 
@@ -178,7 +179,7 @@ public sealed interface Standard {
   /** Clients are served, and one of these nodes leads. */
   record Leader(Set<NodeId> nodes, long heldMs) implements Timed {
     public Leader {
-      nodes = Set.copyOf(nodes);
+      nodes = ImmutableSet.copyOf(nodes);
     }
   }
 
@@ -235,7 +236,7 @@ public sealed interface Standard {
    */
   record Changed(Change change, Set<NodeId> nodes, String flag, long heldMs) implements Timed {
     public Changed {
-      nodes = Set.copyOf(nodes);
+      nodes = ImmutableSet.copyOf(nodes);
     }
 
     public boolean concerns(NodeId node) {

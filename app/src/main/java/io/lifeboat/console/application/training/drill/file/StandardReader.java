@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.file;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.format.Property;
@@ -147,11 +148,11 @@ record StandardReader(List<MalfunctionPool> malfunctions, Limits limits) {
   Standard read(ObjectReader fields) {
     long heldMs = fields.wholeNumber(HELD);
     return switch (fields.tag()) {
-      case "acknowledge" -> new Standard.Acknowledge(Set.copyOf(fields.words(ALARMS)));
+      case "acknowledge" -> new Standard.Acknowledge(ImmutableSet.copyOf(fields.words(ALARMS)));
       case "diagnose" -> readDiagnosis(fields);
       case "act" -> new Standard.Act(fields.words(COMMANDS), readNodes(fields, NODES.optional()));
       case "read-value" -> new Standard.ReadValue(fields.text(KEY), fields.text(VALUE));
-      case "level" -> new Standard.Level(Set.copyOf(fields.words(LEVELS)));
+      case "level" -> new Standard.Level(ImmutableSet.copyOf(fields.words(LEVELS)));
       case "queue-short" -> new Standard.QueueShort(heldMs);
       case "mitigate" -> new Standard.Mitigate(fields.wholeNumberOr(LATENCY.optional(), 0), heldMs);
       case "restore-service" -> new Standard.Restore(heldMs);
@@ -254,6 +255,6 @@ record StandardReader(List<MalfunctionPool> malfunctions, Limits limits) {
   private static Set<HistoryOrigin> readOrigins(ObjectReader fields) {
     return fields.value(FROM).orElse(null) instanceof Located.Text
         ? Set.of(fields.word(ORIGIN))
-        : Set.copyOf(fields.words(ORIGINS));
+        : ImmutableSet.copyOf(fields.words(ORIGINS));
   }
 }

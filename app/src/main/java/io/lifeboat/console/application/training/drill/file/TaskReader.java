@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.file;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.format.Alternatives;
 import io.lifeboat.cluster.format.Mistakes;
 import io.lifeboat.cluster.format.Property;
@@ -119,7 +120,7 @@ final class TaskReader {
       return new Cue.Broken(cue.wholeNumberUpTo(BROKEN, limits.timeMs()));
     }
     if (cue.has(StandardReader.ALARMS)) {
-      return new Cue.Raised(Set.copyOf(cue.words(StandardReader.ALARMS)));
+      return new Cue.Raised(ImmutableSet.copyOf(cue.words(StandardReader.ALARMS)));
     }
     if (known.isEmpty()) {
       cue.report(cue.place(AFTER), FileError.NO_TASK_BEFORE.of());

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.play;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.MalfunctionKind.Family;
 import io.lifeboat.console.application.training.drill.file.Drill;
@@ -24,7 +25,7 @@ final class DiagnosisChoices {
   private static final int MIN_WRONG = 3;
 
   private static final Set<MalfunctionKind> IN_TERMINAL =
-      Set.of(
+      ImmutableSet.of(
           MalfunctionKind.NODE_KILLED,
           MalfunctionKind.NODE_FROZEN,
           MalfunctionKind.NODE_ISOLATED,
@@ -41,7 +42,7 @@ final class DiagnosisChoices {
 
   /** What the checks before a planned change look for, whether or not the drill can draw it. */
   private static final Set<MalfunctionKind> BEFORE_CHANGE =
-      Set.of(
+      ImmutableSet.of(
           MalfunctionKind.NODE_KILLED,
           MalfunctionKind.NODE_ISOLATED,
           MalfunctionKind.NODE_BEHIND,
@@ -51,7 +52,7 @@ final class DiagnosisChoices {
 
   /** The same for all such drills, because two of these kinds are never drawn as wrong choices. */
   private static final Set<MalfunctionKind> FOR_CUSTOMERS =
-      Set.of(
+      ImmutableSet.of(
           MalfunctionKind.NODE_ISOLATED,
           MalfunctionKind.BAD_WRITE,
           MalfunctionKind.OVERLOAD,

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.play;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
@@ -33,7 +34,7 @@ public record Outstanding(
   public static final Outstanding NOTHING = new Outstanding(Map.of(), false, null, null, null);
 
   public Outstanding {
-    byTask = Map.copyOf(byTask);
+    byTask = ImmutableMap.copyOf(byTask);
   }
 
   public static Outstanding seenBy(

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.play;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -28,7 +29,7 @@ import java.util.SplittableRandom;
 public final class StepExecutor {
   /** The selectors that choose a node by its state rather than by its role. */
   private static final Set<Target.Selector> STATES =
-      Set.of(
+      ImmutableSet.of(
           Target.ByRole.KILLED,
           Target.ByRole.STOPPED,
           Target.ByRole.ALL_STOPPED,
@@ -70,7 +71,7 @@ public final class StepExecutor {
      * @param taken nodes to avoid while there are others
      */
     public ResolvedRoles(Collection<NodeId> taken) {
-      this.taken = Set.copyOf(taken);
+      this.taken = ImmutableSet.copyOf(taken);
     }
   }
 

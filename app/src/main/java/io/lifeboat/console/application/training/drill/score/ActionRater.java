@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -31,7 +33,7 @@ import java.util.Set;
 final class ActionRater {
   /** Each is a way to get a dead, hung or damaged node back. */
   private static final Set<String> NODE_REPAIRS =
-      Set.of(
+      ImmutableSet.of(
           "start",
           "stop",
           "restart",
@@ -44,16 +46,16 @@ final class ActionRater {
 
   /** The commands that undo a command on the same nodes. */
   private static final Map<String, Set<String>> UNDONE_BY =
-      Map.of(
-          "kill", Set.of("start", "restart"),
-          "stop", Set.of("start", "restart"),
-          "freeze", Set.of("unfreeze", "restart"),
+      ImmutableMap.of(
+          "kill", ImmutableSet.of("start", "restart"),
+          "stop", ImmutableSet.of("start", "restart"),
+          "freeze", ImmutableSet.of("unfreeze", "restart"),
           "isolate", Set.of("rejoin"),
           "add-node", Set.of("remove-node"));
 
   /** A second use of one of these sets the same thing again. */
   private static final Set<String> SETTINGS =
-      Set.of("switch", "force-switch", "choose-level", "set-tolerance", "workload");
+      ImmutableSet.of("switch", "force-switch", "choose-level", "set-tolerance", "workload");
 
   private static final int FAILING_PERCENT = 50;
 

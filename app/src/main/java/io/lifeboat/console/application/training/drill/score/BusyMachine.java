@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.Failover;
@@ -31,7 +32,7 @@ public record BusyMachine(long firstMicros, long lastMicros, long totalMs) {
   private static final long AFTEREFFECT_MICROS = 30_000_000;
 
   private static final Set<FailoverCause> UNPROVOKED =
-      Set.of(FailoverCause.UNKNOWN, FailoverCause.OTHER_FAULT, FailoverCause.LINK_FAULT);
+      ImmutableSet.of(FailoverCause.UNKNOWN, FailoverCause.OTHER_FAULT, FailoverCause.LINK_FAULT);
 
   BusyMachine next(FactRecord record) {
     return record.fact() instanceof Fact.MachineBusy busy

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -154,7 +155,7 @@ final class DiagnosisJudge {
   private boolean isOtherSideOf(StartedMalfunction malfunction) {
     Set<NodeId> others = new HashSet<>(seen.members().all());
     malfunction.nodes().forEach(others::remove);
-    return said == MalfunctionKind.PARTITION && others.equals(Set.copyOf(nodes));
+    return said == MalfunctionKind.PARTITION && others.equals(ImmutableSet.copyOf(nodes));
   }
 
   /** A node may also die after the malfunction began, or by the trainee's hand. */

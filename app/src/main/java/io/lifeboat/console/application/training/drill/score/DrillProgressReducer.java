@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
@@ -48,7 +49,7 @@ final class DrillProgressReducer {
    * effects of an injected software bug.
    */
   private static final Set<SafetyState.Property> CHARGED_TO_TRAINEE =
-      Set.of(
+      ImmutableSet.of(
           SafetyState.Property.ELECTION_SAFETY,
           SafetyState.Property.LEADER_APPEND_ONLY,
           SafetyState.Property.LOG_MATCHING,

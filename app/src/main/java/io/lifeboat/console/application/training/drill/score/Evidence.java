@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.text.Text;
@@ -24,7 +25,7 @@ public record Evidence(Map<Integer, Clue> clues, List<Long> firstPeriods, Sample
   public record Clue(long atMicros, Text words) {}
 
   public Evidence {
-    clues = Map.copyOf(clues);
+    clues = ImmutableMap.copyOf(clues);
     firstPeriods = List.copyOf(firstPeriods);
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
@@ -44,9 +45,9 @@ public record IntactReplicaTracker(
   record Damage(NodeId node, Defect lack) {}
 
   public IntactReplicaTracker {
-    lacking = Map.copyOf(lacking);
-    asked = Map.copyOf(asked);
-    repairedMicros = Map.copyOf(repairedMicros);
+    lacking = ImmutableMap.copyOf(lacking);
+    asked = ImmutableMap.copyOf(asked);
+    repairedMicros = ImmutableMap.copyOf(repairedMicros);
   }
 
   IntactReplicaTracker next(Fact fact, long atMicros) {

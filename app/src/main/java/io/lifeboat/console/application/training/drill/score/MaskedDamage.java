@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
@@ -94,7 +95,7 @@ record MaskedDamage(
     return new MaskedDamage(
         restartable,
         overwritten,
-        Set.copyOf(Sets.union(struckKeys, Set.of(key))),
+        ImmutableSet.copyOf(Sets.union(struckKeys, Set.of(key))),
         writes,
         outsideWrite);
   }

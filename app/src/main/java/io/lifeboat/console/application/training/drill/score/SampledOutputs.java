@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
@@ -22,7 +23,7 @@ public record SampledOutputs(List<Sample> samples, Set<NodeId> removed) {
 
   /** These grow clearer with time. Of the others, later ones may show the trainee's own work. */
   private static final Set<TroubleSign> COUNTERS =
-      Set.of(
+      ImmutableSet.of(
           TroubleSign.FSYNC_TIMES,
           TroubleSign.STORE_SIZE,
           TroubleSign.BUSIEST_KEYS,
@@ -37,7 +38,7 @@ public record SampledOutputs(List<Sample> samples, Set<NodeId> removed) {
 
   public SampledOutputs {
     samples = List.copyOf(samples);
-    removed = Set.copyOf(removed);
+    removed = ImmutableSet.copyOf(removed);
   }
 
   SampledOutputs with(Fact.OutputSampled output, long atMicros, List<StartedMalfunction> started) {

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.LogbookCommand.FinalScore;
@@ -36,7 +37,7 @@ public final class ScoreCalculator {
   private static final double AT_ONCE_SECONDS = 0.05;
 
   private static final Set<String> TERMINAL_WORK =
-      Set.of(
+      ImmutableSet.of(
           "rebuild", "add-node", "remove-node", "replace-node", "renew-certificates", "heal-all");
 
   private ScoreCalculator() {}

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -23,7 +24,6 @@ import io.lifeboat.console.application.training.drill.file.Standard;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ record Setting(Kind kind, String name) {
               Stream.of(
                   "a75592f058d797b3b4a6e3830a6ee5e3a4dd11bd35cc6f8d63e24aace4f6a8d8",
                   "a85b3bf1af13a33690126d3628c30dc1daa345daeaa757f6af47ef4779604ed4"))
-          .collect(Collectors.toUnmodifiableSet());
+          .collect(ImmutableSet.toImmutableSet());
 
   enum Kind {
     SWITCH,

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.FailoverCause;
 import io.lifeboat.cluster.model.NodeId;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds that the trainee of a mixed case has left the leadership with a slow follower. */
 final class SlowLeader {
   private static final Set<MalfunctionKind> SLOW =
-      Set.of(MalfunctionKind.DISK_SLOW, MalfunctionKind.HOST_STARVED, MalfunctionKind.LINK_SLOW);
+      ImmutableSet.of(
+          MalfunctionKind.DISK_SLOW, MalfunctionKind.HOST_STARVED, MalfunctionKind.LINK_SLOW);
 
   /** A trainee who looks at the result of a handover can take it back in this time. */
   private static final long GRACE_MICROS = 15_000_000;

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import java.util.HashSet;
@@ -28,7 +29,7 @@ public record StartedMalfunction(
 
   public StartedMalfunction {
     nodes = List.copyOf(nodes);
-    named = Set.copyOf(named);
+    named = ImmutableSet.copyOf(named);
   }
 
   static StartedMalfunction at(long micros, MalfunctionKind kind, List<NodeId> nodes) {

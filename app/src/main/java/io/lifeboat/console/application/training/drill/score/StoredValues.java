@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -38,9 +40,9 @@ public record StoredValues(
       new StoredValues(Set.of(), 0, Map.of(), false, null, Set.of());
 
   public StoredValues {
-    outsideKeys = Set.copyOf(outsideKeys);
-    wrongKeys = Set.copyOf(wrongKeys);
-    wrongKeysByBackup = Map.copyOf(wrongKeysByBackup);
+    outsideKeys = ImmutableSet.copyOf(outsideKeys);
+    wrongKeys = ImmutableSet.copyOf(wrongKeys);
+    wrongKeysByBackup = ImmutableMap.copyOf(wrongKeysByBackup);
   }
 
   /** A terminal already works during the briefing, so a prepared value may be wrong by now. */

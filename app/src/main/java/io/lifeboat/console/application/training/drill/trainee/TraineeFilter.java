@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.drill.trainee;
 
+import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -42,9 +43,9 @@ public record TraineeFilter(
   public static final TraineeFilter START = new TraineeFilter(Set.of(), Set.of(), Set.of(), false);
 
   public TraineeFilter {
-    frozen = Set.copyOf(frozen);
-    own = Set.copyOf(own);
-    ownFaults = Set.copyOf(ownFaults);
+    frozen = ImmutableSet.copyOf(frozen);
+    own = ImmutableSet.copyOf(own);
+    ownFaults = ImmutableSet.copyOf(ownFaults);
   }
 
   /**

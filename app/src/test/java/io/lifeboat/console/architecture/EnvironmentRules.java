@@ -1,4 +1,4 @@
-package io.lifeboat.cluster.architecture;
+package io.lifeboat.console.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -25,7 +25,7 @@ final class EnvironmentRules {
               "Thread\\.(<init>|ofPlatform|ofVirtual|startVirtualThread).*",
               "(Executors|ForkJoinPool|\\w*ThreadPoolExecutor)\\..*",
               "(CompletableFuture|CompletionStage)\\.\\w+Async\\((?!.*Executor).*",
-              "Timer\\.<init>.*",
+              "Timer\\.\\w+\\(TimerTask.*",
               "CompletableFuture\\.(orTimeout|completeOnTimeout|delayedExecutor).*",
               "\\w+\\.parallel(Stream)?\\(\\)",
               // Waiting
@@ -62,24 +62,30 @@ final class EnvironmentRules {
                 ",", target.getOwner().getSimpleName() + "." + target.getName() + "(", ")"));
   }
 
-  static ArchRule onlyEnvironmentOwnsTime(String root) {
+  static ArchRule onlyEnvironmentOwnsTime(String cluster, String application) {
     return noClasses()
         .that()
-        .resideInAPackage(root + "..")
+        .resideInAnyPackage(
+            cluster + "..",
+            application + ".state..",
+            application + ".scenario",
+            application + ".training.drill..",
+            application + ".training.rehearsal..",
+            application + ".training.demo..")
         .and()
         .resideOutsideOfPackages(
-            root + ".environment..",
+            cluster + ".environment..",
             // Other programs and machines run in real time.
-            root + ".engine.etcd..",
-            root + ".process..",
+            cluster + ".engine.etcd..",
+            cluster + ".process..",
             // A sandbox must stop a script after real processor time.
-            root + ".degradation.script..",
+            cluster + ".degradation.script..",
             // Recordings are written and read outside the cluster.
-            root + ".history..")
+            cluster + ".history..")
         .and()
         // These start and close whole clusters, or measure this machine.
         .haveNameNotMatching(
-            ".*\\.(Hunt|TrialPool|TrialRunner|CpuHeadroom|Closing|Threads|ChecksumLab)(\\$.*)?")
+            ".*\\.(Hunt|TrialPool|TrialRunner|CpuHeadroom|Closing|Threads|ChecksumLab|DrillController)(\\$.*)?")
         .should()
         .accessTargetWhere(bypassOfEnvironment())
         .because("a seed must give the same run, and a pause must stop everything");

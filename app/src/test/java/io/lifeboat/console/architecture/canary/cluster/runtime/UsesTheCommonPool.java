@@ -1,4 +1,4 @@
-package io.lifeboat.cluster.architecture.canary.runtime;
+package io.lifeboat.console.architecture.canary.cluster.runtime;
 
 import java.util.concurrent.CompletableFuture;
 
