@@ -12,14 +12,11 @@ import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.quorum.Topology;
 import java.util.List;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Measures the cluster for policies, as its clients reach it. Confined to the conductor's thread.
  */
 public final class HealthGauge {
-  private static final Logger LOG = LoggerFactory.getLogger(HealthGauge.class);
   private static final long DISK_EVERY_MICROS = 5_000_000;
   private static final long RECENT_EVERY_MICROS = 250_000;
 
