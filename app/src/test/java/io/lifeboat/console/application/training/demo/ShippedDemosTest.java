@@ -50,7 +50,9 @@ class ShippedDemosTest {
       played.play(AUTOMATIC_LIMIT, _ -> false);
       assertEveryPartCompleted(demo, played);
       double minutes = played.parts().stream().mapToLong(Played::tookMs).sum() / 60_000.0;
-      assertThat(minutes).isBetween(demo.minutes() - 0.5, demo.minutes() * LONGEST);
+      assertThat(minutes)
+          .as("%s", played.parts())
+          .isBetween(demo.minutes() - 0.5, demo.minutes() * LONGEST);
     }
   }
 
