@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.engine;
 
+import io.lifeboat.cluster.concurrent.ChangeSignal;
 import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactSink;
@@ -25,9 +26,11 @@ public final class DiskMonitor {
 
   private final NodeId self;
   private final FactSink facts;
-  private int delayMs;
+  private final Environment environment = Environment.current();
+  private final ChangeSignal delayChanged = new ChangeSignal(environment);
+  private volatile int delayMs;
   private CompletableFuture<Long> firstDelayed = new CompletableFuture<>();
-  private CompletableFuture<Void> delayChanged = new CompletableFuture<>();
+
   private int inProgress;
 
   /** One bit for each recent write: whether it was slow. */
@@ -54,8 +57,7 @@ public final class DiskMonitor {
     firstDelayed.cancel(false);
     firstDelayed = ms == 0 ? CompletableFuture.completedFuture(0L) : new CompletableFuture<>();
     delayMs = ms;
-    delayChanged.complete(null);
-    delayChanged = new CompletableFuture<>();
+    delayChanged.signal();
     return firstDelayed;
   }
 
@@ -70,16 +72,15 @@ public final class DiskMonitor {
   }
 
   private void awaitDelay() {
-    Environment environment = Environment.current();
     long startNanos = environment.nanoTime();
-    CompletableFuture<Void> changed;
-    Duration left;
-    do {
-      synchronized (this) {
-        changed = delayChanged;
-        left = Duration.ofMillis(delayMs).minusNanos(environment.nanoTime() - startNanos);
+    while (delayMs > 0 && !Thread.currentThread().isInterrupted()) {
+      int seenMs = delayMs;
+      Duration left = Duration.ofMillis(seenMs).minusNanos(environment.nanoTime() - startNanos);
+      if (!left.isPositive()) {
+        return;
       }
-    } while (left.isPositive() && environment.awaitQuietly(changed, left));
+      delayChanged.awaitQuietly(() -> delayMs != seenMs, left);
+    }
   }
 
   private synchronized void onWritten(long ms) {

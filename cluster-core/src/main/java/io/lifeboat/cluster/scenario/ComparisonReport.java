@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.scenario;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.lifeboat.cluster.checker.Verdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,11 @@ public record ComparisonReport(
     return runs.stream().allMatch(run -> run.report().obstacle() == null)
         ? Verdict.HOLDS
         : Verdict.NOT_KNOWN;
+  }
+
+  @JsonIgnore
+  public boolean isSimulated() {
+    return runs.stream().anyMatch(run -> run.report().isSimulated());
   }
 
   /** The report as JSON, indented, with a trailing line break. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,6 +168,22 @@ class HistoryFileTest {
     // The very first facts can be missing without a note only when none was written before them.
     assertThat(history.facts().getFirst().sequence()).isEqualTo(1);
     assertThat(history.facts().size() + missing).isEqualTo(offered);
+  }
+
+  @Test
+  void simulatedClusterWaitsForDiskAndLosesNothing() throws IOException {
+    int offered = 5_000;
+    Fact starting =
+        new Fact.ClusterStarting(
+            List.of(NodeId.of(1)), 500, 100, false, 7, EngineKind.ATOMIX, true);
+    try (HistoryWriter writer =
+        HistoryWriter.open(
+            file, HistoryWriter.DEFAULT_MAX_BYTES, 16, NOON, UnaryOperator.identity())) {
+      writer.onFact(new FactRecord(1, 0, FactRecord.CONDUCTOR, null, starting));
+      IntStream.rangeClosed(2, offered).forEach(sequence -> writer.onFact(level(sequence)));
+    }
+
+    assertThat(History.read(file).facts()).hasSize(offered);
   }
 
   @Test

@@ -45,7 +45,7 @@ record ComparisonTable(PrintWriter out, Messages messages) {
       out.println(messages.get(CliMsg.COMPARE_POLICY, policy));
     }
     out.println(messages.get(CliMsg.COMPARE_LEGEND, String.valueOf(report.seed())));
-    if (report.runs().stream().anyMatch(run -> run.report().isSimulated())) {
+    if (report.isSimulated()) {
       out.println(messages.get(CliMsg.TIME_SIMULATED));
     }
     for (ComparedRun run : report.runs()) {

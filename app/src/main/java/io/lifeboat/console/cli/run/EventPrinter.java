@@ -23,6 +23,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Prints one line for each event of a run, on a separate thread. Overflow policy of its queue:
@@ -30,6 +31,8 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class EventPrinter implements RunListener, AutoCloseable {
   private static final int CAPACITY = 65_536;
+  private static final int SIMULATED_BACKLOG = 2_048;
+  private static final long ROOM_POLL_NANOS = 1_000_000;
   private static final long POLL_MS = 50;
   private static final long CLOSE_LIMIT_MS = 5_000;
   private static final double MICROS_PER_SECOND = 1_000_000;
@@ -44,6 +47,7 @@ final class EventPrinter implements RunListener, AutoCloseable {
   private final StartupSummary startup;
   private final Thread thread;
   private volatile boolean closing;
+  private volatile boolean isSimulated;
   private volatile long startMicros = NOT_STARTED;
 
   EventPrinter(PrintWriter out, Messages messages, Verbosity verbosity) {
@@ -58,6 +62,13 @@ final class EventPrinter implements RunListener, AutoCloseable {
 
   @Override
   public void onFact(FactRecord record) {
+    if (record.fact() instanceof Fact.ClusterStarting starting) {
+      isSimulated = starting.simulated();
+    }
+    // Simulated time stands still meanwhile, so the cluster can wait for the reader.
+    while (isSimulated && queue.size() >= SIMULATED_BACKLOG && thread.isAlive()) {
+      LockSupport.parkNanos(ROOM_POLL_NANOS);
+    }
     if (!queue.offer(record)) {
       notTold.incrementAndGet();
     }

@@ -27,6 +27,7 @@ public record ComparisonResults(
     String scenario,
     long seed,
     @Nullable String policy,
+    boolean isSimulated,
     List<Column> columns,
     List<RingTimeline> rings) {
   private static final double MS_PER_SECOND = 1_000;
@@ -78,6 +79,7 @@ public record ComparisonResults(
         report.scenario(),
         report.seed(),
         report.policy(),
+        report.isSimulated(),
         report.runs().stream().map(run -> column(run, spanMicros)).toList(),
         report.runs().stream().flatMap(run -> RingTimeline.of(run).stream()).toList());
   }

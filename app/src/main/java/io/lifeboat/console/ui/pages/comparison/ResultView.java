@@ -4,6 +4,7 @@ import io.lifeboat.console.application.scenario.comparison.ComparisonResults;
 import io.lifeboat.console.application.scenario.comparison.ComparisonResults.Column;
 import io.lifeboat.console.application.scenario.comparison.ComparisonSummary;
 import io.lifeboat.console.application.text.ComparisonMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.dock.clients.ClientsChart;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
@@ -83,10 +84,13 @@ final class ResultView extends VBox {
     }
     String policy = results.policy();
     String seed = String.valueOf(results.seed());
-    title.setText(
+    Text heading =
         policy == null
-            ? i18n.text(ComparisonMsg.TITLE, results.scenario(), seed)
-            : i18n.text(ComparisonMsg.TITLE_POLICY, results.scenario(), seed, policy));
+            ? Text.of(ComparisonMsg.TITLE, results.scenario(), seed)
+            : Text.of(ComparisonMsg.TITLE_POLICY, results.scenario(), seed, policy);
+    title.setText(
+        i18n.text(
+            results.isSimulated() ? Text.of(ComparisonMsg.TITLE_SIMULATED, heading) : heading));
     Labels.showOrHide(summary, ComparisonSummary.of(results).map(i18n::text).orElse(""));
     Labels.setShown(planned, results.hasPlannedMarks());
     table.show(results);
