@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** Waits on a cluster's clock. Awaitility would keep simulated time from passing. */
-public record Poller(Environment environment, Duration limit) {
-  private static final Duration INTERVAL = Duration.ofMillis(50);
+public record Poller(Environment environment, Duration limit, Duration interval) {
+  public Poller(Environment environment, Duration limit) {
+    this(environment, limit, Duration.ofMillis(50));
+  }
 
   /** Returns whether the condition held within the limit. It may itself wait for the cluster. */
   public boolean poll(BooleanSupplier condition) {
@@ -43,7 +45,7 @@ public record Poller(Environment environment, Duration limit) {
 
   private void pause() {
     try {
-      environment.sleep(INTERVAL);
+      environment.sleep(interval);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);

@@ -17,7 +17,7 @@ public record Poller(Environment environment, Duration limit, Duration interval)
   }
 
   /** Returns whether the condition held within the limit. It may itself wait for the cluster. */
-  private boolean poll(BooleanSupplier condition) {
+  public boolean poll(BooleanSupplier condition) {
     long deadline = environment.nanoTime() + limit.toNanos();
     while (!condition.getAsBoolean()) {
       if (environment.nanoTime() - deadline > 0) {
@@ -34,9 +34,16 @@ public record Poller(Environment environment, Duration limit, Duration interval)
 
   /** Repeats an attempt until it has a result. */
   public <T> T untilPresent(String what, Supplier<Optional<T>> attempt) {
+    Optional<T> result = pollFor(attempt);
+    assertThat(result).as("%s within %d s", what, limit.toSeconds()).isPresent();
+    return result.orElseThrow();
+  }
+
+  /** Like {@link #untilPresent}, but empty after the limit. */
+  public <T> Optional<T> pollFor(Supplier<Optional<T>> attempt) {
     List<T> results = new ArrayList<>();
-    until(what, () -> attempt.get().map(results::add).isPresent());
-    return results.getFirst();
+    poll(() -> attempt.get().map(results::add).isPresent());
+    return results.stream().findFirst();
   }
 
   public void untilAsserted(Runnable assertion) {

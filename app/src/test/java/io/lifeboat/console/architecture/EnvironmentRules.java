@@ -37,7 +37,7 @@ final class EnvironmentRules {
               "\\w*BlockingQueue\\.(take\\(|put\\(|poll\\(long|offer\\(Object,).*",
               // Chance, including the order of the JDK's immutable sets and maps
               "(Random|SplittableRandom)\\.<init>\\(\\)",
-              "(ThreadLocalRandom\\.current|Math\\.random|UUID\\.randomUUID).*",
+              "(ThreadLocalRandom\\.current|IntervalFunction\\.|Math\\.random|UUID\\.randomUUID).*",
               "Collections\\.shuffle\\(List\\)",
               "(Set|Map)\\.(copyOf|ofEntries).*",
               "Set\\.of\\((Object,|Object\\[).*",

@@ -11,7 +11,7 @@ import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.NeedsTiming;
 import io.lifeboat.console.OpenFileRules;
-import io.lifeboat.console.ParallelPlays;
+import io.lifeboat.console.application.training.ConcurrentPlays;
 import io.lifeboat.console.cli.common.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ class RealTimeScenariosTest {
             .toList();
     Map<String, CompletableFuture<ScenarioPlay>> plays;
     // All real runs end first, so that no simulation takes a core from them.
-    try (ExecutorService pool = Executors.newFixedThreadPool(ParallelPlays.AT_ONCE)) {
+    try (ExecutorService pool = Executors.newFixedThreadPool(ConcurrentPlays.USUAL)) {
       plays =
           names.stream()
               .collect(
@@ -139,14 +139,16 @@ class RealTimeScenariosTest {
   @TestFactory
   Stream<DynamicTest> narrationIsAccurateForGeneratedScenarioOnEtcd() {
     assumeEtcd();
-    return ParallelPlays.start(
-        TestScenarios.generatorSeeds()
-            .mapToObj(seed ->
-                dynamicTest(
-                    "seed " + seed,
-                    () ->
-                        play(TestScenarios.generate(EngineKind.ETCD, seed, folder))
-                            .assertNarrationIsAccurate())));
+    try (ConcurrentPlays plays = new ConcurrentPlays(ConcurrentPlays.USUAL)) {
+      TestScenarios.generatorSeeds()
+          .forEach(seed ->
+              plays.start(
+                  "seed " + seed,
+                  () ->
+                      play(TestScenarios.generate(EngineKind.ETCD, seed, folder))
+                          .assertNarrationIsAccurate()));
+      return plays.tests().stream();
+    }
   }
 
   private static void assumeEtcd() {

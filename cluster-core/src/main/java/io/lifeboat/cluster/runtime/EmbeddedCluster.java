@@ -249,7 +249,7 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   }
 
   /** The directory of the nodes' files, once the cluster is starting. */
-  Optional<Path> dataRoot() {
+  public Optional<Path> dataRoot() {
     ClusterConductor running = conductor;
     return running == null ? Optional.empty() : Optional.of(running.dataRoot());
   }

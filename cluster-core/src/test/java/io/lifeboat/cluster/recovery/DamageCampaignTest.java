@@ -3,76 +3,98 @@ package io.lifeboat.cluster.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.Seeds;
+import io.lifeboat.cluster.model.TimeMode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Damages one copy per run, of any kind, of any node, stopped, killed or running, and counts what
  * was found before it was served or voted with, what was repaired, and what was lost. The table is
  * written to {@code target/damage-campaign.md}; {@code -Ddamage.runs=N} asks for more runs, {@code
  * -Ddamage.seed=S} for others, and with {@code -Ddamage.step=7} all have the same kind of damage.
+ * {@code -Ddamage.time=REAL} measures in real time.
  */
 @Tag("integration")
 class DamageCampaignTest {
-  @Test
-  void detectsAllDamageEarlyAndRepairsWithoutDataLoss(@TempDir Path folder) throws Exception {
-    long first = Long.getLong("damage.seed", 1);
-    int runs = Seeds.count("damage.runs", 7);
+  private static final TimeMode TIME =
+      TimeMode.valueOf(System.getProperty("damage.time", "SIMULATED"));
+  private static final List<DamageRun.Result> FILE_RESULTS = new ArrayList<>();
+  private static final List<MemoryDamageRun.Result> MEMORY_RESULTS = new ArrayList<>();
+
+  static LongStream fileSeeds() {
     long step = Long.getLong("damage.step", 1);
-    Path table = Path.of("target", "damage-campaign.md");
-    Files.createDirectories(table.getParent());
-    List<String> rows = new ArrayList<>(List.of(DamageRun.Result.head()));
-    List<DamageRun.Result> results = new ArrayList<>();
-    for (int run = 0; run < runs; run++) {
-      long seed = first + run * step;
-      DamageRun.Result result = new DamageRun(seed, folder.resolve(run + "-seed-" + seed)).run();
-      results.add(result);
-      rows.add(result.row());
-      Files.write(table, rows);
-    }
-    rows.add("");
-    rows.add(summary(results));
-    Files.write(table, rows);
-    assertThat(results).allSatisfy(result -> assertThat(result.isGood()).as(result.row()).isTrue());
+    return LongStream.iterate(Long.getLong("damage.seed", 1), seed -> seed + step)
+        .limit(Seeds.count("damage.runs", 7));
   }
 
-  @Test
-  void memoryCorruptionIsNeverServedAndIsDiagnosedAndRepaired(@TempDir Path folder)
-      throws Exception {
-    long first = Long.getLong("damage.seed", 1);
-    int runs = Seeds.count("damage.runs", 6);
-    Path table = Path.of("target", "memory-damage-campaign.md");
-    Files.createDirectories(table.getParent());
-    List<String> rows = new ArrayList<>(List.of(MemoryDamageRun.Result.head()));
-    List<MemoryDamageRun.Result> results = new ArrayList<>();
-    for (long seed = first; seed < first + runs; seed++) {
-      MemoryDamageRun.Result result =
-          new MemoryDamageRun(seed, folder.resolve("seed-" + seed)).run();
-      results.add(result);
-      rows.add(result.row());
-      Files.write(table, rows);
-    }
-    rows.add("");
-    rows.add(
-        "%d runs: found %d, judged right %d, rebuilt %d; served %d; acknowledged %d, lost %d; ms to detect %s, ms to repair %s"
-            .formatted(
-                results.size(),
-                results.stream().filter(r -> r.found() != null).count(),
-                results.stream().filter(MemoryDamageRun.Result::judged).count(),
-                results.stream().filter(MemoryDamageRun.Result::rebuilt).count(),
-                results.stream().mapToLong(MemoryDamageRun.Result::served).sum(),
-                results.stream().mapToLong(MemoryDamageRun.Result::acknowledged).sum(),
-                results.stream().mapToLong(MemoryDamageRun.Result::lost).sum(),
-                spread(results.stream().mapToLong(MemoryDamageRun.Result::detectMs).toArray()),
-                spread(results.stream().mapToLong(MemoryDamageRun.Result::repairMs).toArray())));
-    Files.write(table, rows);
-    assertThat(results).allSatisfy(result -> assertThat(result.isGood()).as(result.row()).isTrue());
+  static LongStream memorySeeds() {
+    return LongStream.iterate(Long.getLong("damage.seed", 1), seed -> seed + 1)
+        .limit(Seeds.count("damage.runs", 6));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("fileSeeds")
+  void detectsAllDamageEarlyAndRepairsWithoutDataLoss(long seed) throws Exception {
+    DamageRun.Result result = new DamageRun(seed, TIME).run();
+    FILE_RESULTS.add(result);
+
+    assertThat(result.isGood()).as(result.row()).isTrue();
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("memorySeeds")
+  void memoryCorruptionIsNeverServedAndIsDiagnosedAndRepaired(long seed) throws Exception {
+    MemoryDamageRun.Result result = new MemoryDamageRun(seed, TIME).run();
+    MEMORY_RESULTS.add(result);
+
+    assertThat(result.isGood()).as(result.row()).isTrue();
+  }
+
+  @AfterAll
+  static void writeTables() throws IOException {
+    write(
+        "damage-campaign.md",
+        DamageRun.Result.head(),
+        FILE_RESULTS.stream().map(DamageRun.Result::row),
+        summary(FILE_RESULTS));
+    write(
+        "memory-damage-campaign.md",
+        MemoryDamageRun.Result.head(),
+        MEMORY_RESULTS.stream().map(MemoryDamageRun.Result::row),
+        memorySummary(MEMORY_RESULTS));
+  }
+
+  private static void write(String name, String head, Stream<String> rows, String summary)
+      throws IOException {
+    Files.writeString(
+        Files.createDirectories(Path.of("target")).resolve(name),
+        String.join(
+            "\n", head, rows.collect(Collectors.joining("\n")), "", summary, "time: " + TIME, ""));
+  }
+
+  private static String memorySummary(List<MemoryDamageRun.Result> results) {
+    return "%d runs: found %d, judged right %d, rebuilt %d; served %d; acknowledged %d, lost %d; ms to detect %s, ms to repair %s"
+        .formatted(
+            results.size(),
+            results.stream().filter(r -> r.found() != null).count(),
+            results.stream().filter(MemoryDamageRun.Result::judged).count(),
+            results.stream().filter(MemoryDamageRun.Result::rebuilt).count(),
+            results.stream().mapToLong(MemoryDamageRun.Result::served).sum(),
+            results.stream().mapToLong(MemoryDamageRun.Result::acknowledged).sum(),
+            results.stream().mapToLong(MemoryDamageRun.Result::lost).sum(),
+            spread(results.stream().mapToLong(MemoryDamageRun.Result::detectMs).toArray()),
+            spread(results.stream().mapToLong(MemoryDamageRun.Result::repairMs).toArray()));
   }
 
   private static String summary(List<DamageRun.Result> results) {

@@ -1,8 +1,10 @@
 package io.lifeboat.cluster.recovery;
 
-import static io.lifeboat.cluster.Pacing.pause;
+import static io.lifeboat.cluster.runtime.ClusterWaits.await;
+import static io.lifeboat.cluster.runtime.ClusterWaits.pause;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.checker.DigestAgreement;
 import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.checker.WriteAudit;
@@ -21,7 +23,9 @@ import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.runtime.ClusterWaits;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
 import io.lifeboat.cluster.storage.journal.RecordLocations;
@@ -33,25 +37,21 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a campaign: a real cluster under load, one copy damaged in one way, and what became of
- * it. Everything is chosen by the seed, but for the engine's timers.
+ * it. Everything is chosen by the seed.
  */
 final class DamageRun {
   private static final Pattern EVIDENCE =
       Pattern.compile(
           "(n[1-9].*?)(, index [0-9]+)?, from byte ([0-9]+): [0-9,]+ of ([0-9,]+) bits.*");
-  private static final long OUTCOME_S = 60;
 
   /** Where it is in a segment, behind the header. */
   private static final long FIRST_RECORD = 64;
@@ -135,18 +135,19 @@ final class DamageRun {
   private final int size;
   private final FileDamage damage;
   private final Moment moment;
-  private final Path directory;
+  private final TimeMode time;
+  private Path directory = Path.of("");
   private final DigestAgreement digests = new DigestAgreement();
   private String trouble = "";
 
-  DamageRun(long seed, Path directory) {
+  DamageRun(long seed, TimeMode time) {
     this.seed = seed;
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
     this.size = seed % 3 == 0 ? 5 : 3;
     List<FileDamage> kinds = Arrays.asList(FileDamage.values());
     this.damage = kinds.get((int) (seed % kinds.size()));
     this.moment = Moment.values()[random.nextInt(Moment.values().length)];
-    this.directory = directory;
+    this.time = time;
   }
 
   Result run() throws Exception {
@@ -157,7 +158,7 @@ final class DamageRun {
         ClusterConfig.defaults(seed)
             .withSize(size)
             .withSegmentKb(64)
-            .withDataDirectory(directory)
+            .withTime(time)
             .withWorkload(load);
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
       FactWatch watch = new FactWatch(cluster);
@@ -166,16 +167,17 @@ final class DamageRun {
           digests.accept(record);
         }
       });
-      cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
+      await(cluster, cluster.start());
+      directory = cluster.dataRoot().orElseThrow();
       Fact.LeaderReady first = watch.awaitLeaderAfter(0);
       watch.await(Fact.FirstWriteAcknowledged.class, ack -> true);
       boolean leader = random.nextInt(3) == 0;
       NodeId node = leader ? first.node() : FactWatch.otherThan(first.node(), size);
-      pause(1_200 + random.nextInt(1_500));
+      pause(cluster, 1_200 + random.nextInt(1_500));
       if (damage == FileDamage.CORRUPT_SNAPSHOT) {
-        pause(1_500);
+        pause(cluster, 1_500);
         submit(cluster, new OperatorCommand.CompactLog(node));
-        pause(3_000);
+        pause(cluster, 3_000);
       }
       return damageAndWatch(cluster, watch, node, leader);
     }
@@ -187,17 +189,17 @@ final class DamageRun {
       submit(cluster, new OperatorCommand.StopNode(node));
     } else if (moment == Moment.KILLED) {
       submit(cluster, new NemesisCommand.KillNode(node, 0));
-      pause(500);
+      pause(cluster, 500);
     }
     long before = watch.lastSequence();
     Outcome done = submit(cluster, new NemesisCommand.DamageFiles(node, damage, 0, 1, false));
     long damagedAt = watch.lastSequence();
     byte[] left = place(node, done.detail());
     byte[] torn = damage == FileDamage.TRUNCATE_TAIL ? checksum(node, done.detail()) : new byte[0];
-    pause(random.nextInt(800));
+    pause(cluster, random.nextInt(800));
     if (moment == Moment.RUNNING_THEN_KILLED) {
       submit(cluster, new NemesisCommand.KillNode(node, 0));
-      pause(500);
+      pause(cluster, 500);
     }
     byte[] later = place(node, done.detail());
     boolean overwritten = !Arrays.equals(left, later);
@@ -228,7 +230,7 @@ final class DamageRun {
                         && repair.phase() == RepairPhase.COMPLETED,
                 fact -> false,
                 60_000);
-    until(() -> isRunning(cluster, node), 30_000, "it did not come back");
+    until(cluster, () -> isRunning(cluster, node), 30_000, "it did not come back");
     boolean tail =
         watch.seen().stream().anyMatch(r -> r.sequence() > damagedAt && isTornTail(r.fact(), node));
     boolean served =
@@ -238,8 +240,8 @@ final class DamageRun {
             .anyMatch(record ->
                 record.fact() instanceof Fact.NodeStarted started && started.node().equals(node));
     submit(cluster, new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
-    WriteAudit audit = cluster.auditWrites().toCompletableFuture().get(OUTCOME_S, TimeUnit.SECONDS);
-    until(this::digestsAgree, 15_000, "");
+    WriteAudit audit = await(cluster, cluster.auditWrites());
+    until(cluster, this::digestsAgree, 15_000, "");
     boolean harmless =
         found.isEmpty() && tail && torn.length > 0 && !isHeldByAnother(node, done.detail(), torn);
     if (audit.unreadable() > 0) {
@@ -370,27 +372,14 @@ final class DamageRun {
    */
   private static Optional<FactRecord> awaited(
       FactWatch watch, long after, Predicate<Fact> which, Predicate<Fact> unless, long limitMs) {
-    try {
-      return Awaitility.await()
-          .atMost(Duration.ofMillis(limitMs))
-          .pollInterval(Duration.ofMillis(10))
-          .until(
-              () ->
-                  watch.seen().stream()
-                      .filter(record -> record.sequence() > after)
-                      .filter(record -> which.test(record.fact()) || unless.test(record.fact()))
-                      .findFirst(),
-              Optional::isPresent)
-          .filter(record -> which.test(record.fact()));
-    } catch (ConditionTimeoutException notSeen) {
-      return Optional.empty();
-    }
+    return watch
+        .pollAfter(after, which.or(unless), limitMs)
+        .filter(record -> which.test(record.fact()));
   }
 
-  private void until(BooleanSupplier condition, long limitMs, String otherwise) {
-    try {
-      Awaitility.await().atMost(Duration.ofMillis(limitMs)).until(condition::getAsBoolean);
-    } catch (ConditionTimeoutException never) {
+  private void until(
+      EmbeddedCluster cluster, BooleanSupplier condition, long limitMs, String otherwise) {
+    if (!new Poller(cluster.environment(), Duration.ofMillis(limitMs)).poll(condition)) {
       trouble += otherwise + " ";
     }
   }
@@ -398,10 +387,9 @@ final class DamageRun {
   private Outcome submit(EmbeddedCluster cluster, Command command) throws Exception {
     Outcome outcome;
     try {
-      outcome =
-          cluster.submit(command).outcome().toCompletableFuture().get(OUTCOME_S, TimeUnit.SECONDS);
+      outcome = await(cluster, cluster.submit(command).outcome());
     } catch (TimeoutException e) {
-      outcome = new Outcome.Info(Explanation.NO_ANSWER_IN_MS.of(OUTCOME_S * 1_000));
+      outcome = new Outcome.Info(Explanation.NO_ANSWER_IN_MS.of(ClusterWaits.LIMIT.toMillis()));
     }
     if (!(outcome instanceof Outcome.Ok)) {
       trouble += command + ": " + outcome.detail() + " ";

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.recovery;
 
-import static io.lifeboat.cluster.Pacing.pause;
+import static io.lifeboat.cluster.runtime.ClusterWaits.await;
+import static io.lifeboat.cluster.runtime.ClusterWaits.pause;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.checker.WriteAudit;
@@ -17,27 +18,22 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanOccasion;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
 import io.lifeboat.cluster.text.Phrase;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a campaign against memory: a real cluster under load, and one replica's value changed
- * silently, or one write applied wrongly by it. Chosen by the seed, but for the engine's timers.
+ * silently, or one write applied wrongly by it. Chosen by the seed.
  */
 final class MemoryDamageRun {
   private static final Pattern KEY =
@@ -54,7 +50,7 @@ final class MemoryDamageRun {
   private final Random random;
   private final int size;
   private final boolean silent;
-  private final Path directory;
+  private final TimeMode time;
   private String trouble = "";
 
   /**
@@ -111,29 +107,29 @@ final class MemoryDamageRun {
     }
   }
 
-  MemoryDamageRun(long seed, Path directory) {
+  MemoryDamageRun(long seed, TimeMode time) {
     this.seed = seed;
     this.random = new Random(seed * 0x9E3779B97F4A7C15L);
     this.size = seed % 3 == 0 ? 5 : 3;
     this.silent = seed % 2 == 0;
-    this.directory = directory;
+    this.time = time;
   }
 
   Result run() throws Exception {
     ClusterConfig config =
         ClusterConfig.defaults(seed)
             .withSize(size)
-            .withDataDirectory(directory)
+            .withTime(time)
             .withWorkload(new WorkloadSettings(true, 200, 60, 200, 60, null));
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
       FactWatch watch = new FactWatch(cluster);
-      cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
+      await(cluster, cluster.start());
       NodeId first = watch.awaitLeaderAfter(0).node();
       watch.await(Fact.FirstWriteAcknowledged.class, ack -> true);
       submit(cluster, new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, true));
       boolean leader = random.nextInt(2) == 0;
       NodeId node = leader ? first : FactWatch.otherThan(first, size);
-      pause(1_500 + random.nextInt(1_500));
+      pause(cluster, 1_500 + random.nextInt(1_500));
       return damaged(cluster, watch, node, leader);
     }
   }
@@ -148,8 +144,8 @@ final class MemoryDamageRun {
       submit(cluster, new OperatorCommand.ClientWrite(MISAPPLIED_KEY, "1250"));
     }
     FactRecord verified =
-        awaited(
-                watch,
+        watch
+            .pollAfter(
                 before,
                 f -> f instanceof Fact.FaultChanged c && c.phase() == FaultPhase.VERIFIED,
                 10_000)
@@ -159,15 +155,14 @@ final class MemoryDamageRun {
     String key = words.find() ? words.group(1) : "";
     long served = silent && random.nextBoolean() ? wrongAnswers(cluster, node, key) : 0;
     if (!silent) {
-      pause(random.nextInt(300));
+      pause(cluster, random.nextInt(300));
       submit(cluster, new OperatorCommand.CompareReplicas());
     }
-    Optional<FactRecord> found = awaited(watch, before, f -> isAbout(f, node, key), 45_000);
+    Optional<FactRecord> found = watch.pollAfter(before, f -> isAbout(f, node, key), 45_000);
     Optional<FactRecord> rebuilt =
         found.isEmpty()
             ? Optional.empty()
-            : awaited(
-                watch,
+            : watch.pollAfter(
                 before,
                 f ->
                     f instanceof Fact.RepairChanged r
@@ -183,17 +178,17 @@ final class MemoryDamageRun {
               .toList();
     }
     served += silent ? wrongAnswers(cluster, node, key) : 0;
-    pause(random.nextInt(1_000));
+    pause(cluster, random.nextInt(1_000));
     submit(cluster, new OperatorCommand.SetWorkload(WorkloadSettings.DEFAULT.withEnabled(false)));
-    WriteAudit audit = cluster.auditWrites().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    WriteAudit audit = await(cluster, cluster.auditWrites());
     if (audit.unreadable() > 0) {
       trouble += audit.unreadable() + " keys could not be read ";
     }
     long compared = watch.lastSequence();
     submit(cluster, new OperatorCommand.CompareReplicas());
     boolean agree =
-        awaited(
-                watch,
+        watch
+            .pollAfter(
                 compared,
                 f -> f instanceof Fact.ReplicasAgree a && a.nodes().size() == size,
                 10_000)
@@ -245,35 +240,17 @@ final class MemoryDamageRun {
           List.of(
               new OperatorCommand.LocalRead(node, key),
               new OperatorCommand.ClientRead(key, null))) {
-        Outcome answer =
-            cluster.submit(read).outcome().toCompletableFuture().get(60, TimeUnit.SECONDS);
+        Outcome answer = await(cluster, cluster.submit(read).outcome());
         wrong += answer instanceof Outcome.Ok && answer.detail().contains(WRONG) ? 1 : 0;
       }
     }
     return wrong;
   }
 
-  private static Optional<FactRecord> awaited(
-      FactWatch watch, long after, Predicate<Fact> which, long limitMs) {
-    try {
-      return Awaitility.await()
-          .atMost(Duration.ofMillis(limitMs))
-          .pollInterval(Duration.ofMillis(10))
-          .until(
-              () ->
-                  watch.seen().stream()
-                      .filter(record -> record.sequence() > after && which.test(record.fact()))
-                      .findFirst(),
-              Optional::isPresent);
-    } catch (ConditionTimeoutException notSeen) {
-      return Optional.empty();
-    }
-  }
-
   private void submit(EmbeddedCluster cluster, Command command) throws Exception {
     Outcome outcome;
     try {
-      outcome = cluster.submit(command).outcome().toCompletableFuture().get(60, TimeUnit.SECONDS);
+      outcome = await(cluster, cluster.submit(command).outcome());
     } catch (TimeoutException e) {
       outcome = new Outcome.Info(Phrase.verbatim("no outcome in 60 s"));
     }

@@ -54,6 +54,15 @@ public final class FactWatch {
                 .findFirst());
   }
 
+  /** The first such fact after that one; empty if none comes in time. */
+  public Optional<FactRecord> pollAfter(long sequence, Predicate<Fact> which, long limitMs) {
+    return new Poller(poller.environment(), Duration.ofMillis(limitMs), Duration.ofMillis(10))
+        .pollFor(() ->
+            seen.stream()
+                .filter(record -> record.sequence() > sequence && which.test(record.fact()))
+                .findFirst());
+  }
+
   /** A leader of a higher term, once it is ready. */
   public Fact.LeaderReady awaitLeaderAfter(long term) {
     return await(Fact.LeaderReady.class, ready -> ready.term() > term);

@@ -1,9 +1,11 @@
 package io.lifeboat.cluster.runtime;
 
-import static io.lifeboat.cluster.Pacing.pause;
+import static io.lifeboat.cluster.runtime.ClusterWaits.await;
+import static io.lifeboat.cluster.runtime.ClusterWaits.pause;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.Seeds;
 import io.lifeboat.cluster.checker.ReadAudit;
 import io.lifeboat.cluster.command.Command;
@@ -15,93 +17,73 @@ import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkEffects;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs clusters through transfers of leadership, with and without slow entries, and through random
  * faults, while clients write and read one key. No linearizable read may miss a write that was
- * acknowledged before it started. {@code -Dfirst=N -Dcampaigns=M} chooses the seeds, {@code
- * -Dtogether=N} how many clusters share the machine.
+ * acknowledged before it started. {@code -Dfirst=N -Dcampaigns=M} chooses the seeds.
  */
 @Timeout(1_800)
 @Tag("integration")
 class LinearizableReadsTest {
-  private static final Logger LOG = LoggerFactory.getLogger(LinearizableReadsTest.class);
+
   private static final int STEPS = 8;
   private static final WorkloadSettings ONE_KEY = new WorkloadSettings(true, 100, 30, 1, 64, null);
 
-  @Test
-  void readsNeverMissAcknowledgedWrites() throws Exception {
+  static IntStream seeds() {
     int first = Integer.getInteger("first", 3);
-    int campaigns = Seeds.count("campaigns", 6);
-    Map<Integer, ReadAudit> wrong = new TreeMap<>();
-    long reads = 0;
-    try (ExecutorService clusters =
-        Executors.newFixedThreadPool(Integer.getInteger("together", 3))) {
-      Map<Integer, Future<ReadAudit>> runs = new TreeMap<>();
-      for (int seed = first; seed < first + campaigns; seed++) {
-        int own = seed;
-        Callable<ReadAudit> run = () -> run(own);
-        runs.put(seed, clusters.submit(run));
-      }
-      for (Map.Entry<Integer, Future<ReadAudit>> run : runs.entrySet()) {
-        ReadAudit audit = run.getValue().get();
-        reads += audit.linearizable();
-        if (audit.wrong() > 0) {
-          wrong.put(run.getKey(), audit);
-        }
-      }
-    }
-    assertThat(wrong).as("wrong by seed, of %s reads in all", reads).isEmpty();
+    return IntStream.range(first, first + Seeds.count("campaigns", 6));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void readsNeverMissAcknowledgedWrites(int seed) throws Exception {
+    ReadAudit audit = run(seed);
+
+    assertThat(audit.wrong()).as("%s", audit).isZero();
   }
 
   private static ReadAudit run(int seed) throws Exception {
     Random random = new Random(seed);
     ClusterConfig config =
-        ClusterConfig.defaults(seed).withSize(seed % 4 == 3 ? 5 : 3).withWorkload(ONE_KEY);
+        ClusterConfig.defaults(seed)
+            .withSize(seed % 4 == 3 ? 5 : 3)
+            .withWorkload(ONE_KEY)
+            .withTime(TimeMode.SIMULATED);
     try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
       FactWatch watch = new FactWatch(cluster);
-      cluster.start().toCompletableFuture().get(180, TimeUnit.SECONDS);
+      Poller poller = new Poller(cluster.environment(), Duration.ofSeconds(10));
+      await(cluster, cluster.start());
       watch.awaitLeaderAfter(0);
-      Awaitility.await()
-          .atMost(Duration.ofMinutes(3))
-          .until(() -> reads(cluster).linearizable() > 0);
+      poller.until("a read", () -> reads(cluster).linearizable() > 0);
       if (seed % 3 == 0) {
         cluster.submit(slowEntries(config.nodes()));
       }
       for (int step = 0; step < STEPS; step++) {
-        pause(400 + random.nextInt(600));
+        pause(cluster, 400 + random.nextInt(600));
         cluster.submit(
             seed % 3 == 2
                 ? fault(random, config.nodes())
                 : new OperatorCommand.TransferLeadership(one(random, config.nodes())));
       }
-      pause(1_000);
+      pause(cluster, 1_000);
       cluster.submit(new NemesisCommand.HealAll("the campaign is over"));
       long healed = reads(cluster).linearizable();
-      Awaitility.await().until(() -> reads(cluster).linearizable() > healed + 100);
-      ReadAudit audit = reads(cluster);
-      LOG.warn("Seed {}: {}", seed, audit); // seen in the test log
-      return audit;
+      poller.until("reads after healing", () -> reads(cluster).linearizable() > healed + 100);
+      return reads(cluster);
     }
   }
 

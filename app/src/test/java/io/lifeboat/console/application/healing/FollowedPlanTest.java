@@ -15,11 +15,11 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.ToleranceLevel;
-import io.lifeboat.console.ParallelPlays;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.Reserve;
+import io.lifeboat.console.application.training.ConcurrentPlays;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,10 +63,11 @@ class FollowedPlanTest {
   Stream<DynamicTest> planRestoresHealthOnEtcd() {
     assumeTrue(
         CommandSupport.of(EngineKind.ETCD).unavailableReason().isEmpty(), "etcd is not installed");
-    return ParallelPlays.start(
-        seeds(Integer.getInteger("plan.etcdStates", 6))
-            .mapToObj(seed ->
-                DynamicTest.dynamicTest("seed " + seed, () -> follow(seed, EngineKind.ETCD))));
+    try (ConcurrentPlays plays = new ConcurrentPlays(ConcurrentPlays.USUAL)) {
+      seeds(Integer.getInteger("plan.etcdStates", 6))
+          .forEach(seed -> plays.start("seed " + seed, () -> follow(seed, EngineKind.ETCD)));
+      return plays.tests().stream();
+    }
   }
 
   @Test

@@ -36,7 +36,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Impatient clients in simulated time. {@code -Dstorm.runs=5} plays five seeds. */
+/**
+ * Impatient clients in simulated time. {@code -Dstorm.runs=5} plays five seeds, and {@code
+ * -Dstorm.time=REAL} measures in real time.
+ */
 @Tag("slow")
 @Timeout(300)
 class RetryStormTest {
@@ -112,7 +115,7 @@ class RetryStormTest {
   private static ClusterConfig config(EngineKind engine, long seed, ToleranceLevel tolerance) {
     return ClusterConfig.defaults(seed)
         .withTolerance(tolerance)
-        .withTime(TimeMode.SIMULATED)
+        .withTime(TimeMode.valueOf(System.getProperty("storm.time", "SIMULATED")))
         .withSize(3)
         .withEngine(engine)
         .withPolicy(BuiltInPolicies.find("conservative").orElseThrow());

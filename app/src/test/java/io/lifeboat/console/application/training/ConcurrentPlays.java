@@ -10,6 +10,9 @@ import org.junit.jupiter.api.DynamicTest;
 
 /** Plays in real time mostly wait, so several run at once. Each is reported as its own test. */
 public final class ConcurrentPlays implements AutoCloseable {
+  /** How many fit on two cores. */
+  public static final int USUAL = 3;
+
   private final ExecutorService pool;
   private final List<DynamicTest> tests = new ArrayList<>();
 

@@ -14,10 +14,10 @@ import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.console.Poller;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
-import io.lifeboat.console.application.training.Polling;
 import io.lifeboat.console.application.training.TrainingClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class PlayedDemo implements AutoCloseable {
 
   private final DemoRun run;
   private final EmbeddedCluster cluster;
-  private final Polling polling;
+
   private final ConsoleStore store;
   private final CommandService commands;
   private final List<Played> parts = new ArrayList<>();
@@ -73,7 +73,7 @@ final class PlayedDemo implements AutoCloseable {
   private PlayedDemo(DemoRun run, EmbeddedCluster cluster) {
     this.run = run;
     this.cluster = cluster;
-    polling = new Polling(cluster.environment(), TICK);
+
     store = ConsoleStore.of(cluster);
     commands = new CommandService(cluster, store::latest);
     cluster.subscribe(record -> {
@@ -101,16 +101,16 @@ final class PlayedDemo implements AutoCloseable {
    * @param presses whether Continue is pressed now
    */
   void play(Duration limit, Predicate<DemoRun> presses) {
-    polling.until(
-        "the end of " + run.demo().id(),
-        limit,
-        () -> {
-          tick();
-          if (presses.test(run)) {
-            run.skipToNext();
-          }
-          return run.isOver();
-        });
+    new Poller(cluster.environment(), limit, TICK)
+        .until(
+            "the end of " + run.demo().id(),
+            () -> {
+              tick();
+              if (presses.test(run)) {
+                run.skipToNext();
+              }
+              return run.isOver();
+            });
   }
 
   private void tick() {
@@ -137,7 +137,7 @@ final class PlayedDemo implements AutoCloseable {
   }
 
   void await(String what, Duration limit, Predicate<ConsoleState> condition) {
-    polling.until(what, limit, () -> condition.test(state()));
+    new Poller(cluster.environment(), limit, TICK).until(what, () -> condition.test(state()));
   }
 
   ConsoleState state() {

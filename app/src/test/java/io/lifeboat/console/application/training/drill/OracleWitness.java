@@ -16,7 +16,7 @@ import io.lifeboat.cluster.model.Member;
 import io.lifeboat.cluster.model.MemberType;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
-import io.lifeboat.console.application.training.Polling;
+import io.lifeboat.console.Poller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /** Keeps the facts of a play that the {@link Oracle} needs. */
 final class OracleWitness implements FactListener {
-  private final Polling polling;
+  private final Environment environment;
   private final List<FactRecord> records = new ArrayList<>();
 
   /** True if the damage is in the files, false if a restart ends it. */
@@ -50,7 +50,7 @@ final class OracleWitness implements FactListener {
   private volatile long now;
 
   OracleWitness(Environment environment) {
-    polling = new Polling(environment, Duration.ofMillis(200));
+    this.environment = environment;
   }
 
   @Override
@@ -175,10 +175,8 @@ final class OracleWitness implements FactListener {
   /** Waits for the condition, for at most these seconds on the clock of the facts. */
   void await(int seconds, BooleanSupplier condition) {
     long limit = now + seconds * Oracle.SECOND;
-    polling.until(
-        "the next fact",
-        Duration.ofSeconds(seconds).plusMinutes(2),
-        () -> condition.getAsBoolean() || now >= limit);
+    new Poller(environment, Duration.ofSeconds(seconds).plusMinutes(2), Duration.ofMillis(200))
+        .until("the next fact", () -> condition.getAsBoolean() || now >= limit);
   }
 
   synchronized List<NodeId> voters() {

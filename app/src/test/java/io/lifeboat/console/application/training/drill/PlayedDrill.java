@@ -3,8 +3,8 @@ package io.lifeboat.console.application.training.drill;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
+import io.lifeboat.console.Poller;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.training.Polling;
 import io.lifeboat.console.application.training.TrainingClusters;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
 import io.lifeboat.console.application.training.drill.file.Drill;
@@ -67,26 +67,26 @@ record PlayedDrill(
         cluster.subscribe(trainee);
         cluster.subscribe(onCall);
         TrainingClusters.start(cluster);
-        Polling polling = new Polling(cluster.environment(), TICK);
+
         Duration limit = Duration.ofMillis(drill.limits().timeMs() + 150_000);
-        polling.until(
-            "the end of the drill",
-            limit,
-            () -> {
-              if (drill.isIncident()
-                  && order != ModelTrainee.Order.IDLE
-                  && order != ModelTrainee.Order.NEVER_DIAGNOSES) {
-                onCall.act();
-              }
-              if (order == ModelTrainee.Order.HARMFUL) {
-                harm.act();
-              }
-              if (!onCall.isAwaitingVerdict()) {
-                trainee.act();
-              }
-              DrillStatus.Phase phase = session.status().phase();
-              return phase == DrillStatus.Phase.OVER || phase == DrillStatus.Phase.FAILED;
-            });
+        new Poller(cluster.environment(), limit, TICK)
+            .until(
+                "the end of the drill",
+                () -> {
+                  if (drill.isIncident()
+                      && order != ModelTrainee.Order.IDLE
+                      && order != ModelTrainee.Order.NEVER_DIAGNOSES) {
+                    onCall.act();
+                  }
+                  if (order == ModelTrainee.Order.HARMFUL) {
+                    harm.act();
+                  }
+                  if (!onCall.isAwaitingVerdict()) {
+                    trainee.act();
+                  }
+                  DrillStatus.Phase phase = session.status().phase();
+                  return phase == DrillStatus.Phase.OVER || phase == DrillStatus.Phase.FAILED;
+                });
         DrillStatus status = session.status();
         DrillReducer reducer = session.reducer();
         writer.close();

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.Poller;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
-import io.lifeboat.console.application.training.Polling;
 import io.lifeboat.console.application.training.TrainingClusters;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
@@ -84,21 +84,23 @@ class WrongDegradationRemediesTest {
       RoutineResponder responder = new RoutineResponder(cluster, session);
       cluster.subscribe(runner);
       TrainingClusters.start(cluster);
-      Polling polling = new Polling(cluster.environment(), Duration.ofMillis(100));
-      polling.until(
-          "the end of the drill",
-          Duration.ofMillis(drill.limits().timeMs()),
-          () -> {
-            DrillProgress progress = session.reducer().progress();
-            if (progress != null) {
-              runner.act(progress);
-              responder.act(progress, session.reducer().traineeState(), runner.isBusy());
-              if (PlayTime.nowMs(progress) > finishMs && !name.endsWith(SOLUTION)) {
-                session.giveUp();
-              }
-            }
-            return session.status().phase().hasEnded();
-          });
+      new Poller(
+              cluster.environment(),
+              Duration.ofMillis(drill.limits().timeMs()),
+              Duration.ofMillis(100))
+          .until(
+              "the end of the drill",
+              () -> {
+                DrillProgress progress = session.reducer().progress();
+                if (progress != null) {
+                  runner.act(progress);
+                  responder.act(progress, session.reducer().traineeState(), runner.isBusy());
+                  if (PlayTime.nowMs(progress) > finishMs && !name.endsWith(SOLUTION)) {
+                    session.giveUp();
+                  }
+                }
+                return session.status().phase().hasEnded();
+              });
       DrillReducer reducer = session.reducer();
       Debrief debrief = Debrief.of(reducer, reducer.progress());
       log.warn("Played {}, seed {}: {}", name, SEED, describe(debrief));
