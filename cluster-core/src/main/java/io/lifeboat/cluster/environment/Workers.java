@@ -8,7 +8,6 @@ import java.util.function.BooleanSupplier;
 
 /** The threads of a real environment, and whether they have something to do. Thread-safe. */
 final class Workers {
-  private static final BooleanSupplier BUSY = () -> false;
 
   /** For each thread, whether it rests and has no reason yet to go on. */
   private final Map<Thread, BooleanSupplier> rests = new ConcurrentHashMap<>();
@@ -22,7 +21,7 @@ final class Workers {
 
   Thread start(String name, Runnable work) {
     Thread thread = Thread.ofPlatform().name(name).daemon().unstarted(() -> runToEnd(work));
-    rests.put(thread, BUSY);
+    rests.put(thread, Workers::never);
     wakings.incrementAndGet();
     thread.start();
     return thread;
@@ -47,9 +46,13 @@ final class Workers {
     try {
       wait.run();
     } finally {
-      rests.replace(thread, BUSY);
+      rests.replace(thread, Workers::never);
       wakings.incrementAndGet();
     }
+  }
+
+  private static boolean never() {
+    return false;
   }
 
   /** The second look finds work that a thread handed over behind the first. */

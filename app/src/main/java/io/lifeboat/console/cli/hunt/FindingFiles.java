@@ -3,10 +3,12 @@ package io.lifeboat.console.cli.hunt;
 import io.lifeboat.cluster.hunt.Finding;
 import io.lifeboat.cluster.hunt.Symptom;
 import io.lifeboat.cluster.model.TimeMode;
+import io.lifeboat.console.application.diagnostics.Versions;
 import io.lifeboat.console.application.recording.Recordings;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.cli.common.ShellQuoter;
+import io.lifeboat.console.cli.shell.LauncherScript;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -77,10 +79,13 @@ final class FindingFiles {
         messages.get(
             HuntMsg.RUN_IT,
             ShellQuoter.quote(folder.resolve(name + SCENARIO).toString()),
-            finding.plan().seed() + (time == TimeMode.SIMULATED ? " --time simulated" : "")),
+            finding.plan().seed() + (time == TimeMode.SIMULATED ? " --time simulated" : ""),
+            LauncherScript.commandToPaste()),
         messages.get(
             HuntMsg.OPEN_IT,
-            ShellQuoter.quote(folder.resolve(name + Recordings.SUFFIX).toString())));
+            ShellQuoter.quote(folder.resolve(name + Recordings.SUFFIX).toString()),
+            LauncherScript.commandToPaste()),
+        messages.get(HuntMsg.FOUND_BY, Versions.lifeboat()));
   }
 
   private String name(Finding finding) {

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
 /** Runs a scenario against different clusters in turn, and compares the results. */
 @Command(
     description = "${cli.compare-about}",
-    exitCodeList = {"0:${cli.exit-ended}", "3:${cli.exit-not-known}"},
+    exitCodeList = {"0:${cli.exit-compared}", "3:${cli.exit-not-compared}"},
     footer = "${cli.compare-footer}")
 public final class CompareCommand extends BaseCommand {
   private static final String LEVELS = "--levels";

@@ -155,7 +155,6 @@ public final class RunCommand extends BaseCommand {
                   .run(scenario, seed, times, verbosity(), history));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      console.println(messages.get(CliMsg.RUN_INTERRUPTED));
       return ExitCode.INTERRUPTED;
     }
   }
@@ -184,7 +183,16 @@ public final class RunCommand extends BaseCommand {
     PrintWriter console = report.console();
     RecordedRun run =
         new RecordedRun(verbosity(), console, messages, history, config.dataDirectory());
-    ScenarioReport result = run.run(runner, scenario, config);
+    ScenarioReport result;
+    try {
+      result = run.run(runner, scenario, config);
+    } catch (InterruptedException e) {
+      // After Ctrl+C, the process exits as soon as this method has ended.
+      console.println(messages.get(CliMsg.RUN_INTERRUPTED));
+      run.printHistoryLocation();
+      console.flush();
+      throw e;
+    }
     new RunTable(console, messages.forEngine(scenario.engine())).print(result);
     run.printHistoryLocation();
     report.finish(result.toJson(), messages);

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.ScenarioReport;
+import io.lifeboat.console.application.diagnostics.Versions;
 import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.Columns;
@@ -45,11 +46,12 @@ record RunTable(PrintWriter out, Messages messages) {
     out.println();
     printChecks(report);
     out.println();
+    String seed = String.valueOf(report.seed());
     out.println(
-        messages.get(
-            report.isSimulated() ? CliMsg.VERDICT_LINE_SIMULATED : CliMsg.VERDICT_LINE,
-            label(report.verdict()),
-            String.valueOf(report.seed())));
+        report.isSimulated()
+            ? messages.get(
+                CliMsg.VERDICT_LINE_SIMULATED, label(report.verdict()), seed, Versions.lifeboat())
+            : messages.get(CliMsg.VERDICT_LINE, label(report.verdict()), seed));
     out.flush();
   }
 

@@ -10,11 +10,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes a command {@code lifeboat} that starts the same program as this process. */
-final class LauncherScript {
+public final class LauncherScript {
   private LauncherScript() {}
 
   static void writeTo(Path folder) throws IOException {
@@ -42,6 +43,17 @@ final class LauncherScript {
         PosixFilePermissions.fromString("rwx------"));
   }
 
+  /** How a printed command starts this program. The launcher of a clone is rarely on the path. */
+  public static String commandToPaste() {
+    return cloneLauncher().map(ShellQuoter::quote).orElse("lifeboat");
+  }
+
+  private static Optional<String> cloneLauncher() {
+    return Optional.ofNullable(System.getProperty("lifeboat.launcher"))
+        .map(
+            folder -> Path.of(folder, UserShell.IS_POSIX ? "lifeboat" : "lifeboat.cmd").toString());
+  }
+
   private static List<String> command() {
     String installed = System.getProperty("jpackage.app-path");
     if (installed != null) {
@@ -49,10 +61,7 @@ final class LauncherScript {
       Path script = Path.of(installed).resolveSibling("lifeboat");
       return List.of(Files.isRegularFile(script) ? script.toString() : installed);
     }
-    String folder = System.getProperty("lifeboat.launcher");
-    return folder == null
-        ? javaCommand()
-        : List.of(Path.of(folder, UserShell.IS_POSIX ? "lifeboat" : "lifeboat.cmd").toString());
+    return cloneLauncher().map(List::of).orElseGet(LauncherScript::javaCommand);
   }
 
   private static List<String> javaCommand() {

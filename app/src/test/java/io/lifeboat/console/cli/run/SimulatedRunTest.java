@@ -51,7 +51,7 @@ class SimulatedRunTest {
               "--report",
               directory.resolve(name + ".json").toString());
       assertThat(run.code()).as(run.output()).isZero();
-      assertThat(run.output()).contains("Time is simulated", "--time simulated --seed 3");
+      assertThat(run.output()).contains("Time is simulated", "The same command with --seed 3");
     }
 
     assertThat(factsOf("a.jsonl"))

@@ -94,7 +94,7 @@ class ComparisonSummaryTest {
     ComparedRun timed =
         new ComparedRun(
             old.variant(), old.report(), old.service(), null, 0L, Map.of(1, 2_750L), null);
-    String json = new ComparisonReport("leader-loss", 7, null, false, List.of(timed, old)).toJson();
+    String json = new ComparisonReport("leader-loss", 7, null, List.of(timed, old)).toJson();
 
     List<Column> columns = ComparisonResults.of(ComparisonReader.parse(json)).columns();
 
