@@ -67,7 +67,7 @@ final class ClusterStateReducer {
       case Fact.NodeScrubbed f -> state.with(DamageReducer.onScanned(damage, f, at));
       case Fact.ReplicasAgree f -> state.with(DamageReducer.onAgreement(damage, f, at));
       case Fact.ReplicasDiffer f -> state.with(DamageReducer.onDifference(damage, f));
-      case Fact.RepairChanged f -> state.with(DamageReducer.onRepair(damage, f));
+      case Fact.RepairChanged f -> state.with(DamageReducer.onRepair(damage, f, state.algorithm()));
       default -> state;
     };
   }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.fact;
 
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -7,7 +8,6 @@ import io.lifeboat.cluster.model.FilePart;
 import io.lifeboat.cluster.model.Finding;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairKind;
-import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.quorum.FileVerdict;
 import io.lifeboat.cluster.quorum.InjectedDamage;
@@ -106,8 +106,8 @@ final class DamageReducer {
     return next;
   }
 
-  static KnownDamage onRepair(KnownDamage known, Fact.RepairChanged f) {
-    return f.phase() == RepairPhase.COMPLETED
+  static KnownDamage onRepair(KnownDamage known, Fact.RepairChanged f, Algorithm algorithm) {
+    return f.endsDamage(algorithm)
         ? known.withoutInjected(
             f.node(), left -> f.repair() != RepairKind.RECORDS || !left.isInMemory())
         : known;

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.Outcome;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.AttemptFigures;
 import io.lifeboat.cluster.model.BackupInfo;
 import io.lifeboat.cluster.model.BreakerView;
@@ -877,7 +878,16 @@ public sealed interface Fact {
       RepairPhase phase,
       Phrase explanation,
       @Nullable Long foundMicros)
-      implements Fact {}
+      implements Fact {
+    /**
+     * Whether the node's files are intact as of this fact. A rebuild on Raft has replaced them
+     * earlier, at {@link NodeRemoved}, and they may have been damaged again since.
+     */
+    public boolean endsDamage(Algorithm algorithm) {
+      return phase == RepairPhase.COMPLETED
+          && (repair == RepairKind.RECORDS || algorithm == Algorithm.PAXOS);
+    }
+  }
 
   /**
    * All backups in the data directory, the oldest first, also those of earlier runs.

@@ -132,7 +132,7 @@ final class RecoveryState {
       case Fact.FaultChanged fault
           when fault.fault().damagesFiles() && fault.phase() == FaultPhase.VERIFIED ->
           damaged.addAll(fault.targets());
-      case Fact.RepairChanged repair when repair.phase() == RepairPhase.COMPLETED ->
+      case Fact.RepairChanged repair when repair.endsDamage(picture.state().algorithm()) ->
           damaged.remove(repair.node());
       case Fact.NodeRemoved removed -> damaged.remove(removed.node());
       case Fact.QuorumRecovered recovered -> damaged.remove(recovered.node());

@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.DigestGroup;
+import io.lifeboat.cluster.model.FaultKind;
+import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RepairKind;
+import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.quorum.InjectedDamage;
 import io.lifeboat.cluster.quorum.Integrity;
 import io.lifeboat.cluster.quorum.KnownDamage;
+import io.lifeboat.cluster.text.Phrase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +52,31 @@ class ClusterStateTest {
             .next(new Fact.NodeStarting(N2), 0);
 
     assertThat(restarted.damage().stateOf(N2).integrity()).isEqualTo(afterwards);
+  }
+
+  @Test
+  void damageDuringRebuildOutlastsIt() {
+    Fact damage =
+        new Fact.FaultChanged(
+            "f1",
+            FaultKind.FILES,
+            List.of(N2),
+            FaultPhase.COMPLETED,
+            null,
+            Phrase.verbatim("a bit"));
+    Fact rebuilt =
+        new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.EMPTY, null);
+
+    ClusterState after =
+        ledByN1()
+            .next(damage, 1)
+            .next(new Fact.NodeRemoved(N2), 2)
+            .next(new Fact.NodeStarting(N2), 3)
+            .next(damage, 4)
+            .next(rebuilt, 5);
+
+    assertThat(after.damage().injected())
+        .containsExactly(new InjectedDamage(FaultKind.FILES, N2, 4));
   }
 
   private static ClusterState ledByN1() {

@@ -190,6 +190,31 @@ class RecoversCheckTest {
   }
 
   @Test
+  void damageDuringRebuildOutlastsIt() throws Exception {
+    NodeId node = NodeId.of(2);
+    Fact damage =
+        new Fact.FaultChanged(
+            "f1", FaultKind.FILES, List.of(node), FaultPhase.VERIFIED, null, Phrase.EMPTY);
+    Fact rebuilt =
+        new Fact.RepairChanged(node, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.EMPTY, null);
+
+    RunResult result =
+        run(
+            KILL_LEADER,
+            SHORT_MS,
+            c ->
+                c.afterStart =
+                    () -> {
+                      c.elects = false;
+                      c.tell(damage);
+                      c.tell(rebuilt);
+                    });
+
+    assertThat(result.recoveries().getFirst().evidence())
+        .endsWith("No majority with intact files is up: 1 of 3 voters.");
+  }
+
+  @Test
   void damagedMemberNeedNotCatchUpWithoutAutomaticRepair() throws Exception {
     applying = List.of(1, 2);
     Fact damage =
