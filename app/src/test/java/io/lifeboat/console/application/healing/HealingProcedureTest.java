@@ -151,6 +151,10 @@ class HealingProcedureTest {
     assertThat(healing.nextCommands(state(), 6)).isEmpty();
     assertThat(healing.isFinished()).isFalse();
 
+    facts
+        .add(new Fact.NodeRemoved(N2))
+        .add(new Fact.NodeStarting(N2))
+        .add(new Fact.NodeStarted(N2, 1, 10));
     facts.add(
         new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.EMPTY, null));
     assertThat(healing.nextCommands(state(), 7)).isEmpty();

@@ -286,7 +286,7 @@ class HeadlineTest {
 
     damaged.add(
         new Fact.RepairChanged(
-            N2, RepairKind.REBUILD, RepairPhase.COMPLETED, Phrase.verbatim("rebuilt"), null));
+            N2, RepairKind.RECORDS, RepairPhase.COMPLETED, Phrase.verbatim("1 record"), null));
     assertThat(damaged.fold().state().ledger().damage()).isEmpty();
     assertThat(said(damaged))
         .as("the finding stands")
