@@ -20,6 +20,7 @@ import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.Engine;
 import io.lifeboat.cluster.environment.Environment;
+import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -70,7 +71,7 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   private final AtomicBoolean closed = new AtomicBoolean();
   private final CompletableFuture<Void> startResult = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private volatile CompletableFuture<Void> opening = CompletableFuture.completedFuture(null);
+  private final SerialExecutor starter;
   private volatile @Nullable DataDirectory directory;
   private volatile @Nullable HistoryWriter history;
   private volatile @Nullable ClusterConductor conductor;
@@ -92,6 +93,7 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
         config.time() == TimeMode.SIMULATED
             ? Environment.simulated(config.seed())
             : Environment.real();
+    this.starter = environment.newExecutor("cluster-start");
     this.facts = new FactPump(environment, config.hosting().placement() != Placement.THREADS);
     this.busyMachine = new BusyMachineMonitor(environment, facts);
     facts.subscribe(busyMachine);
@@ -111,7 +113,8 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
   @Override
   public CompletionStage<Void> start() {
     if (started.compareAndSet(false, true)) {
-      opening = CompletableFuture.runAsync(this::open, environment.slowWork("cluster-start"));
+      starter.execute(this::open);
+      starter.shutdown();
     }
     return startResult.minimalCompletionStage();
   }
@@ -312,11 +315,12 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
       synchronized (this) {
         running = conductor;
       }
-      if (running == null) {
-        // A start in progress notices that the cluster is closed, and closes what it has opened.
-        environment.awaitQuietly(opening, CLOSE_LIMIT);
-      } else {
+      if (running != null) {
         running.close();
+      }
+      // A start in progress notices that the cluster is closed, and closes what it has opened.
+      if (started.get()) {
+        starter.awaitEnd(CLOSE_LIMIT);
       }
       audit.close();
       facts.offer(FactRecord.CONDUCTOR, new Fact.ClusterStopped());
