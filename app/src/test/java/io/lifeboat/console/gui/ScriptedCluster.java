@@ -14,6 +14,7 @@ import io.lifeboat.cluster.command.NemesisCommand.IsolateNode;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.RearmFaults;
+import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
@@ -309,6 +310,13 @@ public final class ScriptedCluster implements Cluster {
         fault(FaultKind.STATE, List.of(change.node()), 0, id);
         completed("f" + faults, id);
         damage.play(change, commit, nowMicros);
+      }
+      case RebuildNode rebuild -> {
+        List<Fact> repair = damage.play(rebuild, commit, nowMicros);
+        tell(repair.getFirst(), id);
+        tell(new Fact.NodeRemoved(rebuild.node()), id);
+        play(new StartNode(rebuild.node()), id);
+        repair.stream().skip(1).forEach(fact -> tell(fact, id));
       }
       // Nothing but the outcome is told of what has nothing to do with damage.
       default -> damage.play(command, commit, nowMicros).forEach(fact -> tell(fact, id));
