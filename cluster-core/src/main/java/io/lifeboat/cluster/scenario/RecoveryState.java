@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
@@ -65,6 +66,9 @@ final class RecoveryState {
   private boolean levelChosen;
   private boolean autoRepair;
 
+  /** Whether the last comparison found a difference that no majority decides. */
+  private boolean isDisputed;
+
   RecoveryState(ClusterPicture picture) {
     this.picture = picture;
   }
@@ -103,6 +107,8 @@ final class RecoveryState {
           forced.add(turned.name());
       case Fact.DegradeSwitchChanged turned -> forced.remove(turned.name());
       case Fact.ServiceLevelChanged level -> levelChosen = level.chosen() != null;
+      case Fact.ReplicasDiffer differ -> isDisputed = differ.suspects().isEmpty();
+      case Fact.ReplicasAgree _ -> isDisputed = false;
       default -> {
         // Other facts do not concern a recovery.
       }
@@ -321,6 +327,11 @@ final class RecoveryState {
         && !absentMembers().isEmpty()
         && liveNodes().stream().anyMatch(picture.state()::isRecoveringAcceptor)) {
       return Optional.of("A wiped acceptor waits for members that are down or isolated.");
+    }
+    if (stage == RecoveryResult.Stage.MEMBER_BEHIND
+        && isDisputed
+        && picture.state().algorithm() == Algorithm.PAXOS) {
+      return Optional.of("The replicas differ without a majority, so none sends its state.");
     }
     return stage == RecoveryResult.Stage.NO_WRITE && (levelChosen || !forced.isEmpty())
         ? Optional.of("An operator has reduced the service.")

@@ -11,6 +11,8 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.DigestGroup;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.Member;
@@ -25,6 +27,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The check {@code recovers}, with a planted fault for each thing that it requires. */
 @Timeout(300)
@@ -37,6 +41,7 @@ class RecoversCheckTest {
   private static final int SHORT_MS = 200;
 
   private ScriptedCluster cluster;
+  private Algorithm algorithm = Algorithm.RAFT;
   private List<Integer> applying = List.of(1, 2, 3);
   private Outcome written = new Outcome.Ok(Explanation.READ_VALUE.of("v", 7));
 
@@ -189,6 +194,26 @@ class RecoversCheckTest {
         .endsWith("No majority with intact files is up: 1 of 3 voters.");
   }
 
+  @ParameterizedTest
+  @CsvSource({"PAXOS, false", "RAFT, true"})
+  void disputeExplainsLaggingMemberOnlyOnPaxos(Algorithm kind, boolean isViolation)
+      throws Exception {
+    algorithm = kind;
+    applying = List.of(1, 2);
+    Fact dispute =
+        new Fact.ReplicasDiffer(
+            5,
+            List.of(
+                new DigestGroup("a", List.of(NodeId.of(1))),
+                new DigestGroup("b", List.of(NodeId.of(2)))),
+            List.of());
+
+    RunResult result = run("", 2_000, c -> c.afterStart = () -> c.tell(dispute));
+
+    assertThat(result.recoveries().getFirst().evidence()).contains("n3 was at index 0");
+    assertThat(result.recoveries().getFirst().isViolation()).isEqualTo(isViolation);
+  }
+
   @Test
   void damageDuringRebuildOutlastsIt() throws Exception {
     NodeId node = NodeId.of(2);
@@ -268,9 +293,9 @@ class RecoversCheckTest {
             "x.json",
             """
             {"name": "x", "nodes": 3, "durationMs": 100, "settleMs": 0, "steps": [%s],
-             "checks": [{"name": "recovers", "ms": %d}]}
+             "algorithm": "%s", "checks": [{"name": "recovers", "ms": %d}]}
             """
-                .formatted(steps, limitMs));
+                .formatted(steps, algorithm.word(), limitMs));
     ScenarioRunner runner =
         new ScenarioRunner(
             config -> {

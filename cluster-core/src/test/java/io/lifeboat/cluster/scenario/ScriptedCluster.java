@@ -14,7 +14,6 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.ClusterReport;
-import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +68,7 @@ class ScriptedCluster implements AuditedCluster {
             config.heartbeatMs(),
             config.flushOnCommit(),
             config.seed(),
-            EngineKind.ATOMIX,
+            config.engine(),
             false));
     config.nodes().forEach(this::up);
     elect();
