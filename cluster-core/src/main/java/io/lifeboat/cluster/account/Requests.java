@@ -1,14 +1,19 @@
 package io.lifeboat.cluster.account;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
-import java.util.EnumMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The outcomes and latencies of some requests, by priority.
@@ -30,11 +35,18 @@ public record Requests(Map<RequestPriority, Figures> priorities, Map<ShopRequest
    * @param staleMs how old the data of the replicas' answers may have been
    */
   public record Figures(RequestCounts counts, Latencies latencies, long staleMs) {
-    Figures plus(Figures other) {
+    static Figures sum(List<Figures> parts) {
+      if (parts.size() == 1) {
+        return parts.getFirst();
+      }
+      RequestCounts counts = RequestCounts.NONE;
+      long staleMs = 0;
+      for (Figures part : parts) {
+        counts = counts.plus(part.counts);
+        staleMs = Math.max(staleMs, part.staleMs);
+      }
       return new Figures(
-          counts.plus(other.counts),
-          latencies.plus(other.latencies),
-          Math.max(staleMs, other.staleMs));
+          counts, Latencies.sum(Lists.transform(parts, Figures::latencies)), staleMs);
     }
   }
 
@@ -81,9 +93,7 @@ public record Requests(Map<RequestPriority, Figures> priorities, Map<ShopRequest
   }
 
   public Latencies latencies() {
-    return priorities.values().stream()
-        .map(Figures::latencies)
-        .reduce(Latencies.NONE, Latencies::plus);
+    return Latencies.sum(priorities.values().stream().map(Figures::latencies).toList());
   }
 
   /** The answers that took longer than {@link #LATE_MS}; 0 without latencies. */
@@ -101,16 +111,21 @@ public record Requests(Map<RequestPriority, Figures> priorities, Map<ShopRequest
     if (priorities.isEmpty() || other.priorities.isEmpty()) {
       return priorities.isEmpty() ? other : this;
     }
-    return new Requests(sum(priorities, other.priorities), sum(shop, other.shop));
+    return sum(List.of(this, other));
   }
 
-  private static <K extends Enum<K>> Map<K, Figures> sum(
-      Map<K, Figures> one, Map<K, Figures> other) {
-    if (one.isEmpty() || other.isEmpty()) {
-      return one.isEmpty() ? other : one;
+  public static Requests sum(List<Requests> parts) {
+    return new Requests(sumBy(parts, Requests::priorities), sumBy(parts, Requests::shop));
+  }
+
+  private static <K extends Enum<K>> Map<K, Figures> sumBy(
+      List<Requests> parts, Function<Requests, Map<K, Figures>> grouping) {
+    Map<K, List<Figures>> groups = new TreeMap<>();
+    for (Requests part : parts) {
+      grouping
+          .apply(part)
+          .forEach((key, each) -> groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(each));
     }
-    Map<K, Figures> sum = new EnumMap<>(one);
-    other.forEach((key, figures) -> sum.merge(key, figures, Figures::plus));
-    return sum;
+    return Maps.transformValues(groups, Figures::sum);
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.account;
 
+import com.google.common.collect.Lists;
 import io.lifeboat.cluster.collect.BinarySearch;
 import io.lifeboat.cluster.collect.Chronicle;
 import io.lifeboat.cluster.fact.Fact;
@@ -10,7 +11,9 @@ import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.Latencies;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The one account of what clients got, as an immutable fold of facts. A request belongs to the time
@@ -65,12 +68,8 @@ public record ServiceAccount(
 
   public ServiceAccount next(Fact fact, long atMicros) {
     if (fact instanceof Fact.GatewayFigures figures) {
-      List<DueRequests> reports = figures.requests();
-      ServiceAccount next =
-          reports == null
-              ? plus(byEndTime(figures.classes(), atMicros), Source.CLASSES)
-              : plus(reports, Source.DUE_TIMES);
-      return next.plusRetries(figures, atMicros);
+      Source from = figures.requests() == null ? Source.CLASSES : Source.DUE_TIMES;
+      return plus(reportsOf(figures, atMicros), from).plusRetries(figures, atMicros);
     }
     if (fact instanceof Fact.ClientOperations totals && !knowsDueTimes()) {
       return plus(
@@ -80,15 +79,25 @@ public record ServiceAccount(
     return this;
   }
 
+  /** What one period of the gateway adds to an account. */
+  public static Stream<Requests> requestsOf(Fact.GatewayFigures figures, long atMicros) {
+    return reportsOf(figures, atMicros).stream().map(Requests::of);
+  }
+
+  private static List<DueRequests> reportsOf(Fact.GatewayFigures figures, long atMicros) {
+    List<DueRequests> reports = figures.requests();
+    return reports == null ? byEndTime(figures.classes(), atMicros) : reports;
+  }
+
   private ServiceAccount plus(List<DueRequests> reports, Source from) {
-    Requests added = Requests.NONE;
+    List<Requests> parts = new ArrayList<>(List.of(total));
     Chronicle<Slot> next = slots;
     for (DueRequests report : reports) {
       Requests requests = Requests.of(report);
-      added = added.plus(requests);
+      parts.add(requests);
       next = add(next, new Slot(report.slotMs() * 1_000, requests));
     }
-    return new ServiceAccount(total.plus(added), next, retries, from);
+    return new ServiceAccount(Requests.sum(parts), next, retries, from);
   }
 
   private ServiceAccount plusRetries(Fact.GatewayFigures figures, long atMicros) {
@@ -168,8 +177,6 @@ public record ServiceAccount(
 
   /** The requests that were due in this time. */
   public Requests between(long fromMicros, long toMicros) {
-    return slotsBetween(fromMicros, toMicros).stream()
-        .map(Slot::requests)
-        .reduce(Requests.NONE, Requests::plus);
+    return Requests.sum(Lists.transform(slotsBetween(fromMicros, toMicros), Slot::requests));
   }
 }

@@ -1,9 +1,10 @@
 package io.lifeboat.cluster.model;
 
 import com.google.common.collect.ImmutableSortedMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 
 /**
  * A histogram of latencies. Unlike percentiles, histograms of several periods can be added.
@@ -48,8 +49,15 @@ public record Latencies(Map<Long, Long> ms) {
     if (ms.isEmpty() || other.ms.isEmpty()) {
       return ms.isEmpty() ? other : this;
     }
-    Map<Long, Long> sum = new TreeMap<>(ms);
-    other.ms.forEach((bucket, count) -> sum.merge(bucket, count, Long::sum));
+    return sum(List.of(this, other));
+  }
+
+  /** Much faster than adding them one by one, which sorts the buckets each time. */
+  public static Latencies sum(List<Latencies> parts) {
+    Map<Long, Long> sum = new HashMap<>();
+    for (Latencies part : parts) {
+      part.ms.forEach((bucket, count) -> sum.merge(bucket, count, Long::sum));
+    }
     return new Latencies(sum);
   }
 }

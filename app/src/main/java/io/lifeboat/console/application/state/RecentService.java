@@ -5,6 +5,7 @@ import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.console.application.state.DegradationState.GatewaySample;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -21,17 +22,21 @@ public record RecentService(Requests requests, Requests aged, Requests ended) {
   public static final long OVERDUE_MICROS = 1_000_000;
 
   public static RecentService of(ConsoleState state) {
-    return of(state.client().account(), newsUntil(state, state.nowMicros()), state.nowMicros());
+    List<Requests> ended =
+        newsUntil(state, state.nowMicros()).stream()
+            .flatMap(each -> ServiceAccount.requestsOf(each.figures(), each.atMicros()))
+            .toList();
+    return of(state.client().account(), Requests.sum(ended), state.nowMicros());
   }
 
-  private static RecentService of(ServiceAccount account, ServiceAccount news, long nowMicros) {
+  private static RecentService of(ServiceAccount account, Requests ended, long nowMicros) {
     long from = nowMicros - WINDOW_MICROS;
     // Age counts up to the newest slot, so that a late report makes no request overdue.
     long reported = account.slots().isEmpty() ? from : account.slots().getLast().fromMicros();
     return new RecentService(
         account.between(from, nowMicros + ServiceAccount.SLOT_MICROS),
         account.between(from, Math.min(nowMicros, reported) - OVERDUE_MICROS),
-        news.total());
+        ended);
   }
 
   /**
@@ -39,17 +44,17 @@ public record RecentService(Requests requests, Requests aged, Requests ended) {
    * then.
    */
   static RecentService at(ConsoleState state, long micros) {
-    ServiceAccount news = newsUntil(state, micros);
-    return of(news, news, micros);
+    ServiceAccount news = ServiceAccount.EMPTY;
+    for (GatewaySample each : newsUntil(state, micros)) {
+      news = news.next(each.figures(), each.atMicros());
+    }
+    return of(news, news.total(), micros);
   }
 
-  private static ServiceAccount newsUntil(ConsoleState state, long nowMicros) {
-    ServiceAccount news = ServiceAccount.EMPTY;
-    for (DegradationState.GatewaySample each :
-        state.degradation().gateway().since(nowMicros - WINDOW_MICROS)) {
-      news = each.atMicros() > nowMicros ? news : news.next(each.figures(), each.atMicros());
-    }
-    return news;
+  private static List<GatewaySample> newsUntil(ConsoleState state, long nowMicros) {
+    return state.degradation().gateway().since(nowMicros - WINDOW_MICROS).stream()
+        .filter(each -> each.atMicros() <= nowMicros)
+        .toList();
   }
 
   /**

@@ -141,13 +141,13 @@ public record TrafficSummary(
   /** Older recordings have only a percentile for each period, so the highest one counts. */
   private static Optional<Double> findP99Ms(
       List<Fact.GatewayFigures> periods, RequestPriority priority) {
-    OptionalLong sinceDue =
+    List<Latencies> parts =
         periods.stream()
             .flatMap(period -> Optional.ofNullable(period.requests()).orElse(List.of()).stream())
             .filter(each -> each.priority() == priority)
             .map(DueRequests::latencies)
-            .reduce(Latencies.NONE, Latencies::plus)
-            .percentileMs(99);
+            .toList();
+    OptionalLong sinceDue = Latencies.sum(parts).percentileMs(99);
     if (sinceDue.isPresent()) {
       return Optional.of((double) sinceDue.getAsLong());
     }

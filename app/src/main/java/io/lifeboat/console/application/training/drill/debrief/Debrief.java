@@ -225,11 +225,12 @@ public record Debrief(
   /** Like the chart and the times, the figures leave out a hold. */
   private static Requests requestsOnTheClock(
       ServiceAccount account, DrillProgress progress, long to) {
-    return account.slotsBetween(progress.time().begunMicros(), to).stream()
-        .filter(slot ->
-            progress.time().holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
-        .map(ServiceAccount.Slot::requests)
-        .reduce(Requests.NONE, Requests::plus);
+    return Requests.sum(
+        account.slotsBetween(progress.time().begunMicros(), to).stream()
+            .filter(slot ->
+                progress.time().holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
+            .map(ServiceAccount.Slot::requests)
+            .toList());
   }
 
   /** Commands in a terminal are known only by the changes that they made. */
