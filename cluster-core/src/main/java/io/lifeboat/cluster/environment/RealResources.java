@@ -13,7 +13,9 @@ final class RealResources implements Resources {
 
   @Override
   public double cpuLoad() {
-    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
+    double load = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
+    // The JVM answers 0 to the first call, and to one that closely follows another cluster's.
+    return load > 0 ? load : -1;
   }
 
   @Override

@@ -35,7 +35,10 @@ final class CapacityWatch {
     wasDiskSlow |= isDiskSlow;
     if (nowMs - sampledMs >= PERIOD_MS) {
       sampledMs = nowMs;
-      samples.accept(cpuLoad.getAsDouble());
+      double load = cpuLoad.getAsDouble();
+      if (load >= 0) {
+        samples.accept(load);
+      }
     }
     advancedMs = lastIndex > 0 && index > lastIndex ? nowMs : advancedMs;
     lastIndex = index;

@@ -2,7 +2,10 @@ package io.lifeboat.cluster.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterators;
 import io.lifeboat.cluster.checker.Verdict;
+import java.util.Iterator;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,5 +34,16 @@ class CapacityWatchTest {
 
     assertThat(result.verdict()).isEqualTo(verdict);
     assertThat(result.describe().contains("too busy")).isEqualTo(verdict == Verdict.NOT_KNOWN);
+  }
+
+  @Test
+  void unknownLoadDoesNotHideSaturation() {
+    Iterator<Double> loads = Iterators.cycle(-1.0, 1.0);
+    CapacityWatch watch = new CapacityWatch(loads::next);
+    for (long ms = 0; ms <= 10_000; ms += 100) {
+      watch.observe(ms, 50 + ms, false);
+    }
+
+    assertThat(watch.isTooSlow(10_000)).isTrue();
   }
 }
