@@ -36,7 +36,7 @@ import java.util.function.Predicate;
 
 /** What has to end by itself before the next step, or before the cluster is healthy. */
 final class Waits {
-  /** The five seconds for which members must be connected, and the time that a start takes. */
+  /** The five seconds for which members must be connected, and the time to connect. */
   private static final long CONNECTING_MICROS = 8_000_000;
 
   private Waits() {}
@@ -172,7 +172,7 @@ final class Waits {
     boolean isFresh =
         since < 0
             || state.commands().reversed().stream()
-                .takeWhile(asked -> asked.requestedAtMicros() > since)
+                .filter(asked -> asked.updatedAtMicros() > since)
                 .map(LoggedCommand::command)
                 .anyMatch(given -> LoggedCommand.isMutating(given) && !(given instanceof Inject));
     return Optional.of(

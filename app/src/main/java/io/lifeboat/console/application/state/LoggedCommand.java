@@ -9,9 +9,19 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** A command in the log. Its {@code outcome} is null while it is in progress. */
+/**
+ * A command in the log.
+ *
+ * @param updatedAtMicros when it ended, or was requested if it has not
+ * @param outcome null while it is in progress
+ */
 public record LoggedCommand(
-    CommandId id, Command command, long requestedAtMicros, @Nullable Outcome outcome, Actor actor) {
+    CommandId id,
+    Command command,
+    long requestedAtMicros,
+    long updatedAtMicros,
+    @Nullable Outcome outcome,
+    Actor actor) {
 
   /** A trainee would take a drill's planned handover for their own command. */
   public boolean isWorthShowing(FaultsState ledger) {

@@ -158,6 +158,15 @@ class EtcdPlanTest {
   }
 
   @Test
+  void waitForConnectionsCountsFromTheEndOfASlowStart() {
+    Facts facts =
+        later(wiped(cluster(3)).requested("c2", new StartNode(N1)))
+            .completed("c2", Outcome.Ok.PLAIN);
+
+    assertThat(names(facts).getFirst()).startsWith("Wait until the members have been connected");
+  }
+
+  @Test
   void learnerIsAwaitedOnlyUntilItCanBePromoted() {
     Facts facts = wiped(withLearner(cluster(3)));
     assertThat(names(facts))

@@ -16,11 +16,11 @@ class LoggedCommandTest {
     CommandId id = new CommandId("c1");
 
     assertThat(
-            new LoggedCommand(id, handover, 0, null, Actor.SCRIPT)
+            new LoggedCommand(id, handover, 0, 0, null, Actor.SCRIPT)
                 .isWorthShowing(FaultsState.OF_TRAINEE))
         .isFalse();
     assertThat(
-            new LoggedCommand(id, handover, 0, null, Actor.OPERATOR)
+            new LoggedCommand(id, handover, 0, 0, null, Actor.OPERATOR)
                 .isWorthShowing(FaultsState.OF_TRAINEE))
         .isTrue();
   }

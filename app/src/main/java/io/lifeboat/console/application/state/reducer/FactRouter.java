@@ -168,7 +168,7 @@ record FactRouter(StateBuilder builder) {
       case Fact.CommandCompleted f ->
           builder.commands =
               FaultLedgerReducer.onCommandCompleted(
-                  builder.commands, f.id(), explained(f).outcome());
+                  builder.commands, f.id(), explained(f).outcome(), builder.at);
       case Fact.FaultChanged f -> {
         builder.detection = DetectionReducer.onFaultChanged(builder.detection, f);
         builder.ledger =
@@ -258,7 +258,8 @@ record FactRouter(StateBuilder builder) {
 
   private void onCommandRequested(Fact.CommandRequested f) {
     builder.commands =
-        builder.commands.plus(new LoggedCommand(f.id(), f.command(), builder.at, null, f.actor()));
+        builder.commands.plus(
+            new LoggedCommand(f.id(), f.command(), builder.at, builder.at, null, f.actor()));
     if (!(f.command() instanceof LogbookCommand)) {
       builder.addMark(TimelineMark.Kind.COMMAND, null);
     } else if (f.command() instanceof LogbookCommand.WriteNote) {

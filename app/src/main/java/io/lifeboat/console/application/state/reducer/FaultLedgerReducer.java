@@ -59,14 +59,14 @@ final class FaultLedgerReducer {
   }
 
   static Chronicle<LoggedCommand> onCommandCompleted(
-      Chronicle<LoggedCommand> commands, CommandId id, Outcome outcome) {
+      Chronicle<LoggedCommand> commands, CommandId id, Outcome outcome, long atMicros) {
     for (int i = commands.size() - 1; i >= 0; i--) {
       LoggedCommand asked = commands.get(i);
       if (asked.id().equals(id)) {
         return commands.with(
             i,
             new LoggedCommand(
-                id, asked.command(), asked.requestedAtMicros(), outcome, asked.actor()));
+                id, asked.command(), asked.requestedAtMicros(), atMicros, outcome, asked.actor()));
       }
     }
     return commands;
