@@ -39,7 +39,8 @@
     <jvm.flags.test>-Xmx1536m -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</jvm.flags.test>
     <!-- What makes a run of tests shorter, and is not how the console runs: short-lived JVMs gain nothing from a second compiler tier, and
       most windows are closed before a large young generation is collected. -->
-    <jvm.flags.quick>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms1g -Xmn512m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${jvm.flags.pages}</jvm.flags.quick>
+    <jvm.flags.compiler>-XX:TieredStopAtLevel=1</jvm.flags.compiler>
+    <jvm.flags.quick>-XX:+UseSerialGC ${jvm.flags.compiler} -Xms1g -Xmn512m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${jvm.flags.pages}</jvm.flags.quick>
     <jvm.flags.pages></jvm.flags.pages>
     <jvm.flags.headless></jvm.flags.headless>
     <!--
@@ -872,8 +873,9 @@
       </activation>
       <properties>
         <tests.exclude>bench</tests.exclude>
-        <!-- The longest slow tests play drills and faults in real time. -->
+        <!-- The longest slow tests play drills and faults, which repays the optimising compiler. -->
         <tests.order>alphabetical</tests.order>
+        <jvm.flags.compiler>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</jvm.flags.compiler>
         <tests.paint>true</tests.paint>
       </properties>
     </profile>

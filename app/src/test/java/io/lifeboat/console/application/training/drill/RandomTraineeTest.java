@@ -31,7 +31,6 @@ import org.slf4j.LoggerFactory;
  * CONTRIBUTING.md lists the properties that choose the plays.
  */
 @Tag("slow")
-@Tag("exclusive")
 class RandomTraineeTest {
   private static final Logger log = LoggerFactory.getLogger(RandomTraineeTest.class);
   private static final Path RECORDINGS = Path.of("target", "random-plays");
@@ -53,6 +52,7 @@ class RandomTraineeTest {
   }
 
   @TestFactory
+  @Tag("exclusive")
   @Timeout(7_200)
   List<DynamicTest> checklistAgreesWithOracleOnEtcd() {
     try (ConcurrentPlays onEtcd = new ConcurrentPlays(Integer.getInteger("random.atOnce", 4))) {
