@@ -1,7 +1,6 @@
 package io.lifeboat.cluster.hunt;
 
-import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
+import io.lifeboat.cluster.environment.Environment;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
@@ -34,9 +33,7 @@ final class CpuHeadroom implements BooleanSupplier {
   }
 
   static CpuHeadroom ofThisMachine() {
-    return new CpuHeadroom(
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)::getCpuLoad,
-        System::nanoTime);
+    return new CpuHeadroom(Environment.system().resources()::cpuLoad, System::nanoTime);
   }
 
   /** True at most once in a period. */
