@@ -14,6 +14,7 @@ import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Updates the election timers, and explains by them why a leader won. */
@@ -54,6 +55,12 @@ record TimersReducer(StateBuilder builder) {
     TimersState was = builder.elections.timers();
     List<Timer> race = was.race().isEmpty() ? raceJustDecided(was.outcome()) : was.race();
     Timer own = race.stream().filter(t -> t.node().equals(leader)).findAny().orElse(null);
+    Timer last = was.byNode().get(leader);
+    if (own == null && was.wonTerm() > 0 && last != null && hasJustRunOut(last)) {
+      // On a busy machine, a node can depose a leader that the others still heard.
+      own = last;
+      race = Stream.concat(race.stream(), Stream.of(last)).toList();
+    }
     Outcome why =
         own == null
             ? null
@@ -61,6 +68,11 @@ record TimersReducer(StateBuilder builder) {
     builder.elections =
         builder.elections.with(
             new TimersState(was.areReported(), was.byNode(), List.of(), why, term));
+  }
+
+  private boolean hasJustRunOut(Timer timer) {
+    return timer.ranOut()
+        && builder.at - timer.dueMicros() < 1_000L * builder.run.electionTimeoutMs();
   }
 
   /** A rival that asked at the same time can overtake the winner without another timeout. */

@@ -112,6 +112,13 @@ class ElectionSceneTest {
   }
 
   @Test
+  void explainsWinnerOverLeaderThatOthersStillHeard() {
+    Facts facts = Facts.healthy(3).pause(540).ranOut(2, 541).pause(20).heard(3, 1, 1);
+
+    assertThat(summary(facts.pause(20).ready(2, 2).state())).startsWith("n2 won because");
+  }
+
+  @Test
   void timersDoNotExplainAnElectionAfterAnOutage() {
     Facts facts = n2First().ranOut(3, 700).pause(20_000).levels(2, 1, 1, 7);
     assertThat(summary(facts.state())).isEmpty();
