@@ -48,6 +48,8 @@ final class NewClusterView extends StackPane {
     encrypted.setId("new-cluster-encrypted");
     encrypted.setText(i18n.text(DeploymentMsg.NEW_ENCRYPTED));
     encrypted.setSelected(now.encrypted());
+    processes.setWrapText(true);
+    encrypted.setWrapText(true);
     setId("new-cluster");
     getStyleClass().add("overlay");
     nodes.setId("new-cluster-nodes");

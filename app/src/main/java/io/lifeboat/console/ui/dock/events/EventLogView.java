@@ -317,7 +317,7 @@ public final class EventLogView extends BorderPane implements Foldable {
   private void showPlaceholder() {
     MessageKey none =
         topics.selected() == EventTopic.FAILOVERS ? FailoverMsg.NONE : UiMsg.OCCURRENCES_EMPTY;
-    Label words = Labels.line(i18n.bind(none), "empty-words");
+    Label words = Labels.bound(i18n.bind(none), "empty-words");
     // With large text, the tools may leave the list less than a line.
     words
         .visibleProperty()

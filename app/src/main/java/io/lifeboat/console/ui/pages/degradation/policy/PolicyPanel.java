@@ -74,7 +74,7 @@ public final class PolicyPanel extends BorderPane implements Foldable {
     dryRun = new DryRunPage(policies, i18n);
     versions = new VersionsPage(policies, i18n, () -> openPage(Page.TEXT));
     step = new ActivationStep(policies.activation(), i18n);
-    dryRunScroll = LiveScrollPane.vertical(dryRun, "policy-scroll");
+    dryRunScroll = LiveScrollPane.fitted(dryRun, "policy-scroll");
     SegmentedButton pages = new SegmentedButton();
     pages.getStyleClass().add("pages");
     for (Page each : Page.values()) {
