@@ -173,7 +173,7 @@ final class TestPlan {
     }
     String gates = checksGates() ? "the gates and " : "";
     if (all) {
-      return gates + "all tests: about 150 minutes on two cores";
+      return gates + "all tests: about three hours on two cores";
     }
     return rest
         ? gates + "the other integration tests: about 15 minutes on two idle cores"

@@ -160,7 +160,8 @@ class ReturnFromDrillTest extends GuiTest {
     openConsole(FIVE);
     startDrill();
     click("drill-begin");
-    await("the running drill", () -> isThere("drill-task-serve"));
+    // Each task that appears moves the buttons below it.
+    await("the tasks", () -> isThere("drill-task-acknowledge") && isThere("drill-task-diagnose"));
     requestClose();
     await("the question", () -> isThere("window-question"));
     click("drill-finish");

@@ -31,6 +31,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -88,7 +89,11 @@ class EveryCommandTest {
   private void inject(Supplier<Command> fault) {
     long before = run.facts.lastSequence();
     if (give(fault)) {
-      run.facts.awaitAfter(before, Fact.FaultChanged.class, f -> f.phase() == FaultPhase.VERIFIED);
+      Predicate<Fact> isVerified =
+          fact -> fact instanceof Fact.FaultChanged f && f.phase() == FaultPhase.VERIFIED;
+      assertThat(run.facts.pollAfter(before, isVerified, 20_000))
+          .as("the effect of %s", fault.get())
+          .isPresent();
       run.ok(new NemesisCommand.HealAll(""));
       run.ok(new NemesisCommand.RearmFaults());
       run.served();
