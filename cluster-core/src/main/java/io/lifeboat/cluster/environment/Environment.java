@@ -3,7 +3,9 @@ package io.lifeboat.cluster.environment;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -28,8 +30,16 @@ public abstract sealed class Environment implements InstantSource, AutoCloseable
   private @Nullable SerialExecutor timeouts;
 
   /** The machine's clock, threads and TCP. */
-  public static RealEnvironment real() {
-    return new RealEnvironment();
+  public static Environment real() {
+    return new RealEnvironment(false);
+  }
+
+  /**
+   * Threads and TCP with a clock of their own, which has a {@link #control}. Time in which the
+   * operating system does not let a thread run does not count on it.
+   */
+  public static Environment pausable() {
+    return new RealEnvironment(true);
   }
 
   /** Time passes only while a caller waits in {@link #await}, and the seed decides everything. */
@@ -52,6 +62,12 @@ public abstract sealed class Environment implements InstantSource, AutoCloseable
 
   /** A clock that never jumps, with any origin. */
   public abstract long nanoTime();
+
+  /** The time for files that outlast the run. Unlike {@link #instant}, it goes on in a pause. */
+  public abstract Instant timeOfDay();
+
+  /** Empty if the clock is the machine's. */
+  public abstract Optional<ClockControl> control();
 
   public abstract SerialExecutor newExecutor(String name);
 

@@ -1,9 +1,13 @@
 package io.lifeboat.cluster.environment;
 
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,22 +23,29 @@ import org.slf4j.LoggerFactory;
  * its thread keeps the stack and a second thread takes the turn, until the event that ends the wait
  * hands it back. So an event must hold no lock while it waits. Events run only while a caller from
  * outside waits, so that this caller sees a cluster that stands still.
+ *
+ * <p>During a pause, work runs without taking time, and timers wait. A caller from outside does not
+ * wait for its limit then, but only until the work is done.
  */
-final class EventLoop {
+final class EventLoop implements ClockControl {
   private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
 
   private final Environment environment;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Thread.ofPlatform().name("simulation").daemon().factory());
-  private final Queue<Event> events = new PriorityQueue<>();
+  private final Queue<Event> work = new PriorityQueue<>();
+  private final Queue<Event> timers = new PriorityQueue<>();
+  private final Queue<Event> limitsOutside = new PriorityQueue<>();
+  private final Queue<Event> restsAwaited = new ArrayDeque<>();
   private final Map<Thread, Wait> waitsInside = new HashMap<>();
   private volatile long nowNanos;
   private long lastNumber;
   private int waitsOutside;
   private boolean isTurnTaken;
   private boolean isClosed;
+  private volatile boolean isPaused;
 
-  private record Event(long atNanos, long number, Action action) implements Comparable<Event> {
+  record Event(long atNanos, long number, Action action) implements Comparable<Event> {
     @Override
     public int compareTo(Event other) {
       int byTime = Long.compare(atNanos, other.atNanos);
@@ -42,7 +53,7 @@ final class EventLoop {
     }
   }
 
-  private interface Action {
+  interface Action {
     /** Returns whether the thread still has the turn. */
     boolean run();
   }
@@ -55,8 +66,22 @@ final class EventLoop {
     return nowNanos;
   }
 
+  boolean isPaused() {
+    return isPaused;
+  }
+
+  /** Posts work that is under way, and that ends at this time. */
   void post(long atNanos, Runnable task) {
-    add(
+    post(atNanos, false, task);
+  }
+
+  synchronized void cancelTimer(Event timer) {
+    timers.remove(timer);
+  }
+
+  Event post(long atNanos, boolean isTimer, Runnable task) {
+    return add(
+        isTimer ? timers : work,
         atNanos,
         () -> {
           try {
@@ -68,8 +93,14 @@ final class EventLoop {
         });
   }
 
-  private synchronized void add(long atNanos, Action action) {
-    events.add(new Event(Math.max(atNanos, nowNanos), ++lastNumber, action));
+  private synchronized Event add(Queue<Event> events, long atNanos, Action action) {
+    Event event = new Event(Math.max(atNanos, nowNanos), ++lastNumber, action);
+    events.add(event);
+    passTurnIfFree();
+    return event;
+  }
+
+  private void passTurnIfFree() {
     if (waitsOutside > 0 && !isTurnTaken) {
       passTurn();
     }
@@ -89,13 +120,64 @@ final class EventLoop {
   }
 
   private synchronized @Nullable Event takeNext() {
-    Event next = waitsOutside == 0 ? null : events.poll();
+    Event next = waitsOutside == 0 ? null : nextQueue().poll();
     if (next == null) {
       isTurnTaken = false;
-    } else {
-      nowNanos = next.atNanos;
+    } else if (!isPaused) {
+      nowNanos = Math.max(nowNanos, next.atNanos);
     }
     return next;
+  }
+
+  private Queue<Event> nextQueue() {
+    if (!isPaused) {
+      return restsAwaited.isEmpty() ? earlier(earlier(work, timers), limitsOutside) : restsAwaited;
+    } else if (!timers.isEmpty() && timers.element().atNanos <= nowNanos) {
+      return earlier(work, timers);
+    } else if (!work.isEmpty()) {
+      return work;
+    }
+    return restsAwaited.isEmpty() ? limitsOutside : restsAwaited;
+  }
+
+  private static Queue<Event> earlier(Queue<Event> one, Queue<Event> other) {
+    return other.isEmpty() || (!one.isEmpty() && one.element().compareTo(other.element()) < 0)
+        ? one
+        : other;
+  }
+
+  @Override
+  public synchronized void setPaused(boolean paused) {
+    isPaused = paused;
+    passTurnIfFree();
+  }
+
+  @Override
+  public void setSpeed(int percent) {}
+
+  @Override
+  public SerialExecutor newExecutor(String name) {
+    return environment.newExecutor(name);
+  }
+
+  @Override
+  public void awaitRest() throws InterruptedException {
+    CompletableFuture<Void> rest = new CompletableFuture<>();
+    add(restsAwaited, nowNanos, () -> rest.complete(null));
+    await(rest, Environment.FOREVER.toNanos());
+  }
+
+  @Override
+  public synchronized void advance(Duration most) {
+    if (isPaused) {
+      long next = timers.isEmpty() ? Long.MAX_VALUE : timers.element().atNanos;
+      nowNanos = Math.clamp(next, nowNanos, nowNanos + most.toNanos());
+    }
+  }
+
+  @Override
+  public Duration waited() {
+    return Duration.ZERO;
   }
 
   /** Lets time pass until the stage has completed, or for this long. */
@@ -104,7 +186,7 @@ final class EventLoop {
       throw new InterruptedException();
     }
     Wait wait = new Wait(environment.equals(Environment.current()));
-    stage.whenComplete((_, _) -> add(nowNanos, wait));
+    stage.whenComplete((_, _) -> add(work, nowNanos, wait));
     synchronized (this) {
       if (isClosed && limitNanos < Environment.FOREVER.toNanos()) {
         return;
@@ -113,7 +195,7 @@ final class EventLoop {
         throw new IllegalStateException("the simulation has ended");
       }
       if (limitNanos < Environment.FOREVER.toNanos()) {
-        add(nowNanos + limitNanos, wait);
+        add(wait.isInside ? timers : limitsOutside, nowNanos + limitNanos, wait);
       }
       if (wait.isInside) {
         waitsInside.put(wait.thread, wait);
@@ -130,14 +212,14 @@ final class EventLoop {
     Wait wait = waitsInside.get(thread);
     if (wait != null) {
       wait.isInterrupted = true;
-      add(nowNanos, wait);
+      add(work, nowNanos, wait);
     }
   }
 
   /** Ends the waits that are left, and the threads. */
   synchronized void close() {
     isClosed = true;
-    events.clear();
+    List.of(work, timers, limitsOutside, restsAwaited).forEach(Queue::clear);
     threads.shutdownNow();
   }
 

@@ -1,53 +1,54 @@
 package io.lifeboat.cluster.environment;
 
+import com.google.common.math.LongMath;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /** The machine's clock, threads and TCP. */
-public final class RealEnvironment extends Environment {
-  private static final long PAUSE_POLL_NANOS = 10_000_000;
+final class RealEnvironment extends Environment {
+  static final RealEnvironment SYSTEM = new RealEnvironment(false);
 
-  static final RealEnvironment SYSTEM = new RealEnvironment();
+  final OpenConnections connections = new OpenConnections();
 
   private final Resources resources = new RealResources();
+  private final Workers workers;
+  private final boolean ownsClock;
 
-  private final PausableClock clock = new PausableClock();
-  private final Workers workers = new Workers();
+  /** The time of day at the clock's zero. */
+  private final Instant origin;
 
-  RealEnvironment() {}
-
-  /**
-   * Stops the clock, or lets it go on. Meanwhile no timer runs out and no message is delivered, but
-   * tasks that are due still run.
-   */
-  public void setPaused(boolean paused) {
-    clock.setPaused(paused);
-    workers.unparkAll();
+  RealEnvironment(boolean ownsClock) {
+    this.ownsClock = ownsClock;
+    this.workers = new Workers(ownsClock);
+    this.origin = Instant.now().minusNanos(workers.clock.nanoTime());
   }
 
-  /** Whether every thread waits for a timer, for another thread, or for the end of a pause. */
-  public boolean isIdle() {
-    return workers.areIdle();
+  @Override
+  public Optional<ClockControl> control() {
+    return ownsClock ? Optional.of(new RealClockControl(workers, connections)) : Optional.empty();
   }
 
   @Override
   public long nanoTime() {
-    return clock.nanoTime();
+    return workers.clock.nanoTime();
   }
 
   @Override
   public Instant instant() {
-    return clock.instant();
+    return ownsClock ? origin.plusNanos(nanoTime()) : timeOfDay();
+  }
+
+  @Override
+  public Instant timeOfDay() {
+    return Instant.now();
   }
 
   @Override
@@ -57,31 +58,13 @@ public final class RealEnvironment extends Environment {
 
   @Override
   public Executor slowWork(String name) {
-    return task -> startThread(name, task);
+    return task -> startThread(name, _ -> task.run(), () -> {});
   }
 
-  Thread startThread(String name, Runnable work) {
-    return workers.start(name, () -> ScopedValue.where(CURRENT, this).run(work));
-  }
-
-  /** Parks a thread of this environment for at most this long on its clock. */
-  void park(LongSupplier nanos) {
-    long left = nanos.getAsLong();
-    if (left > 0) {
-      workers.rest(
-          () -> nanos.getAsLong() > 0,
-          () -> LockSupport.parkNanos(this, clock.isPaused() ? Long.MAX_VALUE : left));
-    }
-  }
-
-  /** Lets a port wait for its sockets, and then holds it during a pause, unless it is closed. */
-  void awaitDelivery(Workers.Wait<IOException> select, BooleanSupplier isClosed)
-      throws IOException {
-    workers.rest(clock::isPaused, select);
-    BooleanSupplier isHeld = () -> clock.isPaused() && !isClosed.getAsBoolean();
-    while (isHeld.getAsBoolean()) {
-      workers.rest(isHeld, () -> LockSupport.park(this));
-    }
+  /** See {@link Workers#start}. */
+  Waiter startThread(String name, Consumer<Waiter> work, Runnable endWait) {
+    return workers.start(
+        name, waiter -> ScopedValue.where(CURRENT, this).run(() -> work.accept(waiter)), endWait);
   }
 
   @Override
@@ -89,15 +72,24 @@ public final class RealEnvironment extends Environment {
 
   @Override
   public boolean await(CompletionStage<?> stage, Duration limit) throws InterruptedException {
-    CountDownLatch done = new CountDownLatch(1);
-    stage.whenComplete((_, _) -> done.countDown());
-    long deadline = nanoTime() + limit.toNanos();
-    BooleanSupplier isOpen = () -> done.getCount() > 0 && deadline - nanoTime() > 0;
-    while (isOpen.getAsBoolean()) {
-      long nanos = clock.isPaused() ? PAUSE_POLL_NANOS : deadline - nanoTime();
-      workers.rest(isOpen, () -> done.await(nanos, TimeUnit.NANOSECONDS));
+    AtomicBoolean isDone = new AtomicBoolean();
+    long deadline = LongMath.saturatedAdd(nanoTime(), limit.toNanos());
+    Waiter waiter = workers.enter();
+    try {
+      stage.whenComplete((_, _) -> {
+        isDone.set(true);
+        waiter.wake();
+      });
+      while (!isDone.get() && nanoTime() < deadline) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+        waiter.park(() -> isDone.get() ? nanoTime() : deadline);
+      }
+    } finally {
+      workers.leave(waiter);
     }
-    return done.getCount() == 0;
+    return isDone.get();
   }
 
   @Override

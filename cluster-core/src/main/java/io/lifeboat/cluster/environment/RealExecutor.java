@@ -1,14 +1,14 @@
 package io.lifeboat.cluster.environment;
 
+import com.google.common.math.LongMath;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** A serial executor with a thread of its own, which starts with the first task. */
 final class RealExecutor extends SerialExecutor {
   private final RealEnvironment real;
-  private volatile @Nullable Thread thread;
+  private volatile @Nullable Waiter worker;
 
   RealExecutor(String name, RealEnvironment environment) {
     super(name, environment);
@@ -17,18 +17,18 @@ final class RealExecutor extends SerialExecutor {
 
   @Override
   void onFirstTaskChanged() {
-    if (thread == null) {
-      thread = real.startThread(name, this::runTasks);
+    if (worker == null) {
+      worker = real.startThread(name, this::runTasks, () -> {});
     } else if (!isRunningTask()) {
-      LockSupport.unpark(thread);
+      worker.wake();
     }
   }
 
-  private void runTasks() {
+  private void runTasks(Waiter self) {
     while (!isFinished()) {
       Thread.interrupted(); // an interrupt is meant for one task
       if (!runDue()) {
-        real.park(() -> isShutdown() ? 0 : nanosUntilDue());
+        self.park(() -> LongMath.saturatedAdd(real.nanoTime(), isShutdown() ? 0 : nanosUntilDue()));
       }
     }
     terminated.complete(null);
@@ -36,10 +36,10 @@ final class RealExecutor extends SerialExecutor {
 
   @Override
   void onShutdown() {
-    if (thread == null) {
+    if (worker == null) {
       terminated.complete(null);
     } else {
-      LockSupport.unpark(thread);
+      worker.wake();
     }
   }
 
@@ -50,9 +50,9 @@ final class RealExecutor extends SerialExecutor {
 
   @Override
   public boolean awaitTermination(long limit, TimeUnit unit) throws InterruptedException {
-    Thread started = thread;
+    Waiter started = worker;
     return started == null
         ? super.awaitTermination(limit, unit)
-        : started.join(Duration.ofNanos(unit.toNanos(limit)));
+        : started.thread.join(Duration.ofNanos(unit.toNanos(limit)));
   }
 }

@@ -9,6 +9,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,7 +26,7 @@ final class RealPort implements Port {
   private final Selector selector;
   private final int number;
   private volatile boolean isClosed;
-  private volatile @Nullable Thread thread;
+  private volatile @Nullable Waiter worker;
 
   private RealPort(RealEnvironment environment, ServerSocketChannel server) throws IOException {
     this.environment = environment;
@@ -53,15 +54,16 @@ final class RealPort implements Port {
 
   @Override
   public void start(Listener listener) {
-    thread = environment.startThread("cluster-network-" + number, () -> serve(listener));
+    worker =
+        environment.startThread(
+            "cluster-network-" + number, self -> serve(listener, self), selector::wakeup);
   }
 
-  private void serve(Listener listener) {
+  private void serve(Listener listener, Waiter self) {
     try (server;
         selector) {
       while (!isClosed) {
-        long waitMs = listener.afterEvents();
-        environment.awaitDelivery(() -> selector.select(waitMs), () -> isClosed);
+        self.rest(() -> afterEvents(listener), this::select);
         selector.selectedKeys().forEach(key -> onReady(key, listener));
         selector.selectedKeys().clear();
       }
@@ -69,6 +71,20 @@ final class RealPort implements Port {
       LOG.warn("The port {} cannot go on", number, e);
     } finally {
       listener.onClosed();
+    }
+  }
+
+  /** Returns when the listener's next work is due. */
+  private long afterEvents(Listener listener) {
+    long waitMs = listener.afterEvents();
+    return environment.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMs);
+  }
+
+  private void select(long machineNanos) throws IOException {
+    if (machineNanos == 0) {
+      selector.selectNow();
+    } else {
+      selector.select(Math.ceilDiv(machineNanos, 1_000_000));
     }
   }
 
@@ -93,7 +109,7 @@ final class RealPort implements Port {
     try {
       SocketChannel channel = server.accept();
       if (channel != null) {
-        listener.onAccepted(wrap(channel, false));
+        listener.onAccepted(wrap(configure(channel), false));
       }
     } catch (IOException e) {
       LOG.warn("The port {} could not take a connection", number, e);
@@ -107,29 +123,36 @@ final class RealPort implements Port {
     InetAddress address = InetAddress.getByName(host);
     SocketChannel channel = SocketChannel.open();
     try {
-      Socket socket = wrap(channel, !address.isLoopbackAddress());
-      channel.connect(new InetSocketAddress(address, port));
-      return socket;
+      configure(channel).connect(new InetSocketAddress(address, port));
+      return wrap(channel, !address.isLoopbackAddress());
     } catch (IOException e) {
       channel.close();
       throw e;
     }
   }
 
-  private Socket wrap(SocketChannel channel, boolean isRemote) throws IOException {
+  private static SocketChannel configure(SocketChannel channel) throws IOException {
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
-    return new RealSocket(channel, selector, isRemote);
+    return channel;
+  }
+
+  private Socket wrap(SocketChannel channel, boolean isRemote) {
+    return new RealSocket(channel, selector, isRemote, environment.connections.newEnd());
   }
 
   @Override
   public void wake() {
-    selector.wakeup();
+    Waiter started = worker;
+    if (started == null) {
+      selector.wakeup();
+    } else {
+      started.wake();
+    }
   }
 
   @Override
   public void close() {
     isClosed = true;
-    selector.wakeup();
-    LockSupport.unpark(thread);
+    wake();
   }
 }

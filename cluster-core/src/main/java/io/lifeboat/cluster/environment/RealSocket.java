@@ -10,7 +10,9 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
 /** A TCP connection. */
-record RealSocket(SocketChannel channel, Selector selector, boolean isRemote) implements Socket {
+record RealSocket(
+    SocketChannel channel, Selector selector, boolean isRemote, OpenConnections.End end)
+    implements Socket {
   @Override
   public boolean finishConnect() throws IOException {
     if (!channel.finishConnect()) {
@@ -20,6 +22,7 @@ record RealSocket(SocketChannel channel, Selector selector, boolean isRemote) im
       // The system may assign a dead node's port as the local port.
       throw new ConnectException("the socket connected to itself");
     }
+    end.onConnected(channel.socket().getLocalPort(), channel.socket().getPort());
     return true;
   }
 
@@ -45,12 +48,16 @@ record RealSocket(SocketChannel channel, Selector selector, boolean isRemote) im
 
   @Override
   public int read(ByteBuffer into) throws IOException {
-    return channel.read(into);
+    int count = channel.read(into);
+    end.onRead(Math.max(0, count));
+    return count;
   }
 
   @Override
   public int write(ByteBuffer from) throws IOException {
-    return channel.write(from);
+    int count = channel.write(from);
+    end.onWritten(count);
+    return count;
   }
 
   @Override
@@ -65,6 +72,7 @@ record RealSocket(SocketChannel channel, Selector selector, boolean isRemote) im
 
   @Override
   public void close() throws IOException {
+    end.onClosed();
     channel.close();
   }
 }

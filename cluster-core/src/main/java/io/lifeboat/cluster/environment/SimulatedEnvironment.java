@@ -9,6 +9,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,6 +48,16 @@ final class SimulatedEnvironment extends Environment {
   @Override
   public Instant instant() {
     return ORIGIN.plusNanos(nanoTime());
+  }
+
+  @Override
+  public Instant timeOfDay() {
+    return instant();
+  }
+
+  @Override
+  public Optional<ClockControl> control() {
+    return Optional.of(loop);
   }
 
   @Override

@@ -39,10 +39,11 @@ final class SimulatedExecutor extends SerialExecutor {
     if (isFinished()) {
       loop.post(loop.nowNanos(), () -> terminated.complete(null));
     } else if (untilDue <= 0 && freeNanos > loop.nowNanos()) {
-      turn.setNoLaterThan(freeNanos);
+      turn.setNoLaterThan(freeNanos, false);
     } else if (untilDue < Long.MAX_VALUE) {
       long waking = random.nextLong(MIN_WAKING_NANOS, MAX_WAKING_NANOS);
-      turn.setNoLaterThan(Math.max(freeNanos, loop.nowNanos() + Math.max(0, untilDue) + waking));
+      turn.setNoLaterThan(
+          Math.max(freeNanos, loop.nowNanos() + Math.max(0, untilDue) + waking), untilDue > 0);
     }
   }
 

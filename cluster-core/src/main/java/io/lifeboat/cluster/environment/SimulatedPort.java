@@ -75,13 +75,14 @@ final class SimulatedPort implements Port {
   void afterEvents() {
     Listener owner = listener;
     if (owner != null) {
-      alarm.setNoLaterThan(loop.nowNanos() + TimeUnit.MILLISECONDS.toNanos(owner.afterEvents()));
+      alarm.setNoLaterThan(
+          loop.nowNanos() + TimeUnit.MILLISECONDS.toNanos(owner.afterEvents()), true);
     }
   }
 
   @Override
   public void wake() {
-    alarm.setNoLaterThan(loop.nowNanos());
+    alarm.setNoLaterThan(loop.nowNanos(), false);
   }
 
   @Override

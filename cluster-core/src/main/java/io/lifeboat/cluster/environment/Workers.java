@@ -1,72 +1,87 @@
 package io.lifeboat.cluster.environment;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** The threads of a real environment, and whether they have something to do. Thread-safe. */
+/** The threads of a real environment, its clock, and other threads that wait on it. Thread-safe. */
 final class Workers {
+  final PausableClock clock;
 
-  /** For each thread, whether it rests and has no reason yet to go on. */
-  private final Map<Thread, BooleanSupplier> rests = new ConcurrentHashMap<>();
-
+  private final Map<Thread, Waiter> own = new ConcurrentHashMap<>();
+  private final Set<Waiter> guests = ConcurrentHashMap.newKeySet();
   private final AtomicLong wakings = new AtomicLong();
 
-  /** A wait of a thread. */
-  interface Wait<E extends Exception> {
-    void run() throws E;
-  }
-
-  Thread start(String name, Runnable work) {
-    Thread thread = Thread.ofPlatform().name(name).daemon().unstarted(() -> runToEnd(work));
-    rests.put(thread, Workers::never);
-    wakings.incrementAndGet();
-    thread.start();
-    return thread;
-  }
-
-  private void runToEnd(Runnable work) {
-    try {
-      work.run();
-    } finally {
-      rests.remove(Thread.currentThread());
-    }
+  Workers(boolean clockWaitsForThem) {
+    this.clock = new PausableClock(this::earliestDueNanos, clockWaitsForThem);
   }
 
   /**
-   * Waits on this thread, which need not be a worker.
+   * Starts a thread.
    *
-   * @param hasNothingToDo whether the reason for the wait still holds
+   * @param endWait ends a wait that unparking the thread does not end
    */
-  <E extends Exception> void rest(BooleanSupplier hasNothingToDo, Wait<E> wait) throws E {
-    Thread thread = Thread.currentThread();
-    rests.replace(thread, hasNothingToDo);
+  Waiter start(String name, Consumer<Waiter> work, Runnable endWait) {
+    Thread thread = Thread.ofPlatform().name(name).daemon().unstarted(() -> runToEnd(work));
+    Waiter waiter = new Waiter(thread, clock, wakings, endWait);
+    own.put(thread, waiter);
+    wakings.incrementAndGet();
+    thread.start();
+    return waiter;
+  }
+
+  private void runToEnd(Consumer<Waiter> work) {
     try {
-      wait.run();
+      work.accept(enter());
     } finally {
-      rests.replace(thread, Workers::never);
-      wakings.incrementAndGet();
+      own.remove(Thread.currentThread());
     }
   }
 
-  private static boolean never() {
-    return false;
+  /** The waiter of the calling thread. A thread of others must {@link #leave} afterwards. */
+  Waiter enter() {
+    Waiter waiter = own.get(Thread.currentThread());
+    if (waiter == null) {
+      waiter = new Waiter(Thread.currentThread(), clock, new AtomicLong(), () -> {});
+      guests.add(waiter);
+    }
+    return waiter;
   }
 
-  /** The second look finds work that a thread handed over behind the first. */
-  boolean areIdle() {
+  void leave(Waiter waiter) {
+    guests.remove(waiter);
+  }
+
+  private long earliestDueNanos() {
+    long earliest = Waiter.NEVER;
+    for (Waiter waiter : own.values()) {
+      earliest = Math.min(earliest, waiter.dueNanos());
+    }
+    return earliest;
+  }
+
+  /**
+   * Whether all wait for a later time while this also holds. The second look finds work that a
+   * thread handed over behind the first.
+   */
+  boolean areIdleWhile(BooleanSupplier condition) {
     long before = wakings.get();
-    for (int look = 0; look < 2; look++) {
-      if (!rests.values().stream().allMatch(BooleanSupplier::getAsBoolean)) {
-        return false;
-      }
-    }
-    return wakings.get() == before;
+    return areIdle() && condition.getAsBoolean() && areIdle() && wakings.get() == before;
   }
 
-  void unparkAll() {
-    rests.keySet().forEach(LockSupport::unpark);
+  private boolean areIdle() {
+    long now = clock.nanoTime();
+    return own.values().stream().allMatch(waiter -> waiter.isIdleAt(now));
+  }
+
+  /** Wakes the threads that are due at this time or before. */
+  void wakeUpTo(long nanos) {
+    Stream.concat(own.values().stream(), guests.stream())
+        .filter(waiter -> waiter.dueNanos() <= nanos)
+        .forEach(Waiter::wake);
   }
 }

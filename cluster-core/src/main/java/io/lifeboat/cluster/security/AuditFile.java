@@ -47,7 +47,7 @@ public final class AuditFile implements AutoCloseable {
 
   /** Starts a new file in this folder, which also keeps the console's key. */
   public AuditFile(Path folder) throws IOException {
-    Instant now = Environment.current().instant();
+    Instant now = Environment.current().timeOfDay();
     // Readers compare its fingerprint with one that they have noted, and ignore its dates.
     console = new IdentityFiles(folder).loadOrCreate("console", 0, now);
     file =
@@ -62,7 +62,7 @@ public final class AuditFile implements AutoCloseable {
    */
   public void append(String event, Map<String, ?> fields) throws IOException {
     Map<String, Object> line = new LinkedHashMap<>();
-    line.put("time", Environment.current().instant().toString());
+    line.put("time", Environment.current().timeOfDay().toString());
     line.put(EVENT, event);
     line.putAll(fields);
     line.put(PREVIOUS, previous);

@@ -3,12 +3,17 @@ package io.lifeboat.cluster.environment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,19 +22,20 @@ import org.junit.jupiter.api.Timeout;
 class RealEnvironmentTest {
   private static final Duration GLANCE = Duration.ofMillis(200);
 
-  private final RealEnvironment environment = Environment.real();
+  private final Environment environment = Environment.pausable();
+  private final ClockControl clock = environment.control().orElseThrow();
   private final SerialExecutor executor = environment.newExecutor("test");
 
   @AfterEach
   void close() {
-    environment.setPaused(false);
+    clock.setPaused(false);
     executor.shutdownNow();
     environment.close();
   }
 
   @Test
   void pauseStopsClockAndTimersButNotDueTasks() throws Exception {
-    environment.setPaused(true);
+    clock.setPaused(true);
     long nanos = environment.nanoTime();
     Instant instant = environment.instant();
     Future<?> timer = executor.schedule(() -> {}, 1, TimeUnit.MILLISECONDS);
@@ -47,7 +53,7 @@ class RealEnvironmentTest {
     assertThat(environment.nanoTime()).isEqualTo(nanos);
     assertThat(environment.instant()).isEqualTo(instant);
 
-    environment.setPaused(false);
+    clock.setPaused(false);
 
     timer.get();
     limited.get();
@@ -56,51 +62,95 @@ class RealEnvironmentTest {
   }
 
   @Test
-  void pauseHoldsDeliveries() throws Exception {
-    CompletableFuture<Socket> accepted = new CompletableFuture<>();
+  void advanceStopsAtNextTimer() throws Exception {
+    clock.setPaused(true);
+    long start = environment.nanoTime();
+    Future<?> first = executor.schedule(() -> {}, 300, TimeUnit.MILLISECONDS);
+    Future<?> second = executor.schedule(() -> {}, 301, TimeUnit.MILLISECONDS);
+    clock.awaitRest();
+
+    clock.advance(Duration.ofSeconds(1));
+    clock.awaitRest();
+
+    assertThat(environment.nanoTime() - start).isEqualTo(300_000_000);
+    assertThat(first).isDone();
+    assertThat(second).isNotDone();
+  }
+
+  @Test
+  void restWaitsForConnectionsAndTheirBytes() throws Exception {
+    AtomicInteger received = new AtomicInteger();
     Port port = environment.listen("127.0.0.1", 0);
-    environment.setPaused(true);
-    port.start(
-        new Port.Listener() {
-          @Override
-          public void onAccepted(Socket socket) {
-            accepted.complete(socket);
-          }
+    clock.setPaused(true);
+    port.start(new CountingListener(received));
 
-          @Override
-          public long afterEvents() {
-            return 1_000;
-          }
-
-          @Override
-          public void onClosed() {}
-        });
-
-    try (Socket _ = port.connect("127.0.0.1", port.number())) {
-      assertThat(Environment.system().await(accepted, GLANCE)).isFalse();
-      await().until(environment::isIdle);
-
-      environment.setPaused(false);
-
-      accepted.get().close();
+    try (Socket socket = port.connect("127.0.0.1", port.number())) {
+      await().until(socket::finishConnect);
+      for (int sent = 1; sent <= 200; sent++) {
+        socket.write(ByteBuffer.allocate(1));
+        clock.awaitRest();
+        assertThat(received).hasValue(sent);
+      }
     } finally {
       port.close();
     }
   }
 
+  private record CountingListener(AtomicInteger received) implements Port.Listener {
+    @Override
+    public void onAccepted(Socket socket) throws IOException {
+      socket.finishConnect();
+      socket.watch(Socket.Interest.READ, _ -> read(socket));
+    }
+
+    private void read(Socket socket) {
+      try {
+        int count = socket.read(ByteBuffer.allocate(16));
+        if (count < 0) {
+          socket.close();
+        } else {
+          received.addAndGet(count);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public long afterEvents() {
+      return 1_000;
+    }
+
+    @Override
+    public void onClosed() {}
+  }
+
   @Test
-  void isIdleOnlyWhileEveryThreadWaitsThroughIt() {
-    CompletableFuture<Void> computed = new CompletableFuture<>();
-    executor.schedule(() -> {}, 1, TimeUnit.HOURS);
-    await().until(environment::isIdle);
+  void slowClockTakesLongerOnMachine() throws Exception {
+    clock.setSpeed(5);
+    long start = System.nanoTime();
 
-    executor.execute(() -> {
-      computed.join();
-      environment.awaitQuietly(new CompletableFuture<>(), Environment.FOREVER);
-    });
-    assertThat(environment.isIdle()).isFalse();
+    executor.schedule(() -> {}, 10, TimeUnit.MILLISECONDS).get();
 
-    computed.complete(null);
-    await().until(environment::isIdle);
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(GLANCE);
+  }
+
+  @Test
+  void clockWaitsForThreadThatIsDueButDoesNotRun() throws Exception {
+    AtomicLong due = new AtomicLong(Waiter.NEVER);
+    PausableClock waiting = new PausableClock(due::get, true);
+    PausableClock machine = new PausableClock(due::get, false);
+    due.set(waiting.nanoTime());
+
+    Environment.system().sleep(GLANCE);
+
+    assertThat(waiting.nanoTime() - due.get()).isLessThan(GLANCE.toNanos() / 4);
+    assertThat(machine.nanoTime() - due.get()).isGreaterThanOrEqualTo(GLANCE.toNanos());
+    assertThat(waiting.waitedNanos()).isGreaterThan(GLANCE.toNanos() / 2);
+
+    long stood = waiting.nanoTime();
+    due.set(Waiter.NEVER);
+    Environment.system().sleep(GLANCE);
+    assertThat(waiting.nanoTime() - stood).isGreaterThanOrEqualTo(GLANCE.toNanos());
   }
 }

@@ -235,7 +235,7 @@ public final class BackupService {
     ReplicaTree replica = marked.replica(from);
     SortedMap<String, Versioned> entries = marked.readAll(from);
     context.environment.spend(WRITING.plus(WRITING_PER_KEY.multipliedBy(entries.size())));
-    Instant now = context.environment.instant();
+    Instant now = context.environment.timeOfDay();
     String name = new BackupWriter(folder).nextName(now, replica.index());
     try {
       new BackupWriter(folder).write(replica.index(), replica.root(), entries, now, cause == null);

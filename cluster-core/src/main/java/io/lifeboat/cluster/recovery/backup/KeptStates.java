@@ -42,7 +42,7 @@ record KeptStates(Path folder, List<NodeId> corrupted) {
                     tree.index(),
                     tree.root(),
                     marked.readAll(each.getKey()),
-                    Environment.current().instant(),
+                    Environment.current().timeOfDay(),
                     false)
                 .name();
         BackupFolder.verify(own.resolve(name));

@@ -228,7 +228,7 @@ public final class DataDirectory implements AutoCloseable {
     }
     String name =
         DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS")
-            .format(Environment.current().instant().atZone(ZoneId.systemDefault()));
+            .format(Environment.current().timeOfDay().atZone(ZoneId.systemDefault()));
     return folder.resolve("run-" + name + ".jsonl");
   }
 
