@@ -176,6 +176,9 @@ public final class Launcher {
   }
 
   private static EmbeddedCluster createCluster(ClusterConfig config, ConsoleOptions options) {
+    if (options.start() instanceof ConsoleOptions.Bench.Age) {
+      return EmbeddedCluster.forBenchmark(config);
+    }
     return options.records() ? new EmbeddedCluster(config) : EmbeddedCluster.unrecorded(config);
   }
 

@@ -139,6 +139,18 @@ class ManualPictures extends GuiTest {
     assertThat(Files.size(file)).isLessThan(LARGEST_ANIMATION_BYTES);
   }
 
+  @Test
+  void capturesPausedElection() throws Exception {
+    openConsole(FIVE);
+    click("clock-pause");
+    click("quick-kill-leader");
+    while (!onFx(() -> textOf("headline")).contains("3 votes that it needs")) {
+      click("clock-step");
+      letRun(1);
+    }
+    take("paused");
+  }
+
   @ParameterizedTest
   @EnumSource
   void capturesFaultViews(Language language) throws Exception {

@@ -3,6 +3,7 @@ package io.lifeboat.console.gui;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.NemesisCommand.ChangeState;
@@ -298,6 +299,9 @@ public final class ScriptedCluster implements Cluster {
         tell(new Fact.FaultsBlocked(heal.reason()), id);
         revertAll(id);
       }
+      case ClockCommand.Pause _, ClockCommand.Step _ -> tell(new Fact.ClockChanged(true, 100), id);
+      case ClockCommand.Resume _ -> tell(new Fact.ClockChanged(false, 100), id);
+      case ClockCommand.SetSpeed(int percent) -> tell(new Fact.ClockChanged(false, percent), id);
       case RearmFaults ignored -> tell(new Fact.FaultsRearmed(), id);
 
       case SwitchCommand turn -> degradation.play(turn, nowMicros).forEach(fact -> tell(fact, id));

@@ -19,6 +19,7 @@ import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.command.SwitchFlip;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
+import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.text.Language;
 import java.util.List;
 import java.util.Objects;
@@ -142,35 +143,54 @@ class TourTest extends GuiTest {
   }
 
   private void takeFailoverAndDegradation() throws Exception {
-    reach(5, "Kill leader", RING);
+    boolean steps = ClockState.isControllable(state());
+    if (steps) {
+      reach(5, "Pause", RING);
+      click("clock-pause");
+    }
+    reach(6, "Kill leader", RING);
     click("quick-kill-leader");
-    reach(6, "3 of 5", RING);
+    if (steps) {
+      stepThroughElection();
+    }
+    reach(9, "3 of 5", RING);
     click("tour-next");
-    reach(7, "Replay slowly", RING);
+    reach(10, "Replay slowly", RING);
     click("replay-slowly");
-    await("the replay", () -> step().startsWith("8 of"));
+    await("the replay", () -> step().startsWith("11 of"));
     press(KeyCode.ESCAPE);
     await("the present", () -> !textOf("status-state").startsWith("Down"));
     click("replay-slowly");
-    reach(8, "timer runs out", RING);
+    reach(11, "timer runs out", RING);
     click("tour-next");
-    reach(9, "Heal all", RING);
+    reach(12, "Heal all", RING);
     click("heal-all");
-    reach(10, "turns the policy off", TRAFFIC);
+    reach(13, "turns the policy off", TRAFFIC);
     click("tolerance-low");
-    reach(11, "Overload", RING);
+    reach(14, "Overload", RING);
     click("quick-overload");
-    reach(12, "critical requests time out", TRAFFIC);
+    reach(15, "critical requests time out", TRAFFIC);
     assertThat(state().degradation().tolerance()).isEqualTo(ToleranceLevel.LOW);
     click("degrade-shed-batch");
-    reach(13, "Checkouts succeed again", TRAFFIC);
+    reach(16, "Checkouts succeed again", TRAFFIC);
     click("tolerance-medium");
-    reach(13, "hand it to the policy", TRAFFIC);
+    reach(16, "hand it to the policy", TRAFFIC);
     click("degrade-shed-batch");
-    reach(14, "critical requests are served", TRAFFIC);
+    reach(17, "critical requests are served", TRAFFIC);
     click("heal-all");
-    reach(15, "That was the tour", List.of("flow"));
+    reach(18, "That was the tour", List.of("flow"));
     click("tour-next");
+  }
+
+  private void stepThroughElection() throws Exception {
+    reach(7, "Next step", RING);
+    while (!state().service().leaderReady()) {
+      long told = state().lastSequence();
+      click("clock-step");
+      await("the step", () -> state().lastSequence() > told);
+    }
+    reach(8, "Resume", RING);
+    click("clock-pause");
   }
 
   private void clickRepair() {
@@ -273,13 +293,13 @@ class TourTest extends GuiTest {
 
     skipToDegradation();
     click("tour-skip-part");
-    await("the last step", () -> step().startsWith("15 of"));
+    await("the last step", () -> step().startsWith("18 of"));
 
     assertThat(cluster.asked()).isEmpty();
   }
 
   private void skipToDegradation() {
-    for (int number : List.of(2, 5, 10)) {
+    for (int number : List.of(2, 5, 13)) {
       click(number == 2 ? "tour-next" : "tour-skip-part");
       await("step " + number, () -> step().startsWith(number + " of"));
     }
@@ -296,7 +316,7 @@ class TourTest extends GuiTest {
     cluster.tell(new Fact.SwitchChanged(SwitchName.AUTO_REPAIR, false));
     await(
         "the reset",
-        () -> step().startsWith("11 of") && !state().switchesOn().contains(SwitchName.AUTO_REPAIR));
+        () -> step().startsWith("14 of") && !state().switchesOn().contains(SwitchName.AUTO_REPAIR));
 
     click(exit);
 

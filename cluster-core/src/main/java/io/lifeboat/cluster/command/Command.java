@@ -8,7 +8,7 @@ import java.util.Set;
 /** A request to the cluster. Only the facts that follow show its effect. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "do")
 public sealed interface Command
-    permits OperatorCommand, NemesisCommand, SwitchCommand, LogbookCommand {
+    permits OperatorCommand, NemesisCommand, SwitchCommand, ClockCommand, LogbookCommand {
   /** The lowest role that may give this command. */
   AccessRole requiredRole();
 

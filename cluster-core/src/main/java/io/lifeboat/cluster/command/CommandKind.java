@@ -101,6 +101,13 @@ public enum CommandKind implements CommandType {
   SET_TOLERANCE(on(CLUSTER, SwitchCommand.SetTolerance.class)),
   ACTIVATE_POLICY(on(CLUSTER, SwitchCommand.ActivatePolicy.class)),
 
+  // The clock
+  PAUSE_CLOCK(on(CLUSTER, ClockCommand.Pause.class)),
+  RESUME_CLOCK(on(CLUSTER, ClockCommand.Resume.class)),
+  STEP_CLOCK(on(CLUSTER, ClockCommand.Step.class)),
+  SET_SPEED(
+      on(CLUSTER, ClockCommand.SetSpeed.class).takes(whole("percent", 1, 100, 25).required())),
+
   /** Stands for all entries of the logbook, which change nothing in the cluster. */
   LOGBOOK(on(CLUSTER, LogbookCommand.class));
 

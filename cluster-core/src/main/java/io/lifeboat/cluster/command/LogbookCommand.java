@@ -125,7 +125,9 @@ public sealed interface LogbookCommand extends Command {
     }
   }
 
-  /** The instructor stops the drill's clock, or lets it run again. The cluster keeps running. */
+  /**
+   * The drill's clock stops, or runs again. So does the cluster's, unless it has other processes.
+   */
   @JsonTypeName("hold")
   record Hold(boolean begins) implements LogbookCommand {
     @Override

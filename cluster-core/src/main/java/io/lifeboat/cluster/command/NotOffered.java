@@ -20,8 +20,16 @@ public final class NotOffered {
 
   /** Why the command is not offered; empty when it is. */
   public static Optional<Explanation> by(EngineKind engine, Placement placement, Command command) {
+    if (command instanceof ClockCommand && !hasOwnClock(engine, placement)) {
+      return Optional.of(Explanation.CLOCK_OF_MACHINE);
+    }
     return by(engine, command)
         .or(() -> CommandSupport.of(engine).refusalReason(placement, command));
+  }
+
+  /** Whether such a cluster can be paused, and does not count time that the machine withholds. */
+  public static boolean hasOwnClock(EngineKind engine, Placement placement) {
+    return placement == Placement.THREADS && !engine.isExternal();
   }
 
   /** Like {@link #by}, and also if this machine lacks a program or a permission for it. */

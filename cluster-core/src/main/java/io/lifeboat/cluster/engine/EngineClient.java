@@ -27,6 +27,12 @@ public interface EngineClient extends LeaderListener, AutoCloseable {
    */
   void abandonSessions();
 
+  /**
+   * Has this write end as not known if its leader changes, in place of the one named before. It
+   * would otherwise be repeated to the next leader, which hides whether the first attempt survived.
+   */
+  default void doNotRepeat(Operation write) {}
+
   /** Ends all operations. Those that were sent but not answered end as not known. */
   @Override
   void close();

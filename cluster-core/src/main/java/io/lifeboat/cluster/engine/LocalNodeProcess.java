@@ -37,4 +37,12 @@ public interface LocalNodeProcess extends NodeProcess, FaultPoints {
   default CompletableFuture<Boolean> cancelPutCorruption() {
     return CompletableFuture.completedFuture(probe().tamper().cancelPutCorruption());
   }
+
+  /**
+   * Looks for a client's command in this node's log, whether it is committed or not.
+   *
+   * @param argument the encoded operation
+   * @return the first index from that one on that has it, or 0
+   */
+  CompletableFuture<Long> findCommand(byte[] argument, long fromIndex);
 }

@@ -59,6 +59,7 @@ import io.lifeboat.cluster.model.ScanVerdict;
 import io.lifeboat.cluster.model.SegmentSummary;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SlotRow;
+import io.lifeboat.cluster.model.StepEvent;
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
@@ -132,6 +133,48 @@ public sealed interface Fact {
    */
   @JsonTypeName("machine-busy")
   record MachineBusy(long lateMs, long periodMs) implements Fact {}
+
+  // The clock
+
+  /** The cluster's clock was paused or resumed, or got another speed. */
+  @JsonTypeName("clock-changed")
+  record ClockChanged(boolean paused, int percent) implements Fact {}
+
+  /** A step of the paused clock has reached an event. */
+  @JsonTypeName("clock-stepped")
+  record ClockStepped(StepEvent event, Phrase explanation) implements Fact {}
+
+  /**
+   * In a pause, everything has happened that needs no time.
+   *
+   * @param waiting the commands that cannot end until the clock moves
+   */
+  @JsonTypeName("cluster-at-rest")
+  record ClusterAtRest(List<CommandId> waiting) implements Fact {
+    public ClusterAtRest {
+      waiting = List.copyOf(waiting);
+    }
+  }
+
+  /**
+   * How far the write has come that an operator made during a pause.
+   *
+   * @param reached its events so far, in their order
+   * @param holders the nodes that have stored it
+   */
+  @JsonTypeName("write-followed")
+  record WriteFollowed(
+      String key, List<StepEvent> reached, List<NodeId> holders, Phrase explanation)
+      implements Fact {
+    public WriteFollowed {
+      reached = List.copyOf(reached);
+      holders = List.copyOf(holders);
+    }
+  }
+
+  /** How long the clock has waited in all, because the machine did not let the cluster run. */
+  @JsonTypeName("clock-waited")
+  record ClockWaited(long totalMs) implements Level {}
 
   // Processes
 

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that a fault delays or holds. Other messages arrive within microseconds and are never
- * seen in flight.
+ * A message that a fault delays or holds, or that a step of the clock is about. Other messages
+ * arrive within microseconds and are never seen in flight.
  *
  * @param id unique within a run
  * @param answer false for a request, true for a response
@@ -28,6 +28,10 @@ public record InFlightMessage(
     long sinceMicros,
     @Nullable Long dueMicros,
     List<String> faults) {
+
+  /** Stands among the faults of a message that a step shows on its link. */
+  public static final String HELD_BY_STEP = "step";
+
   public InFlightMessage {
     faults = List.copyOf(faults);
   }

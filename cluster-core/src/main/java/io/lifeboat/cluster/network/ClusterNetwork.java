@@ -50,6 +50,7 @@ public final class ClusterNetwork {
   private final AtomicLong messageNumber = new AtomicLong();
   private final MessageCounters counters = new MessageCounters();
   private final SerialExecutor timer;
+  private final MessageGate gate;
   private final MessageClassifier classifier;
   private final LongSupplier clockMicros;
   private final long requestTimeoutMs;
@@ -76,6 +77,7 @@ public final class ClusterNetwork {
       long seed) {
     this.timer = timer;
     this.classifier = classifier;
+    this.gate = new MessageGate(lanes, classifier);
     this.clockMicros = clockMicros;
     this.requestTimeoutMs = requestTimeoutMs;
     this.seed = seed;
@@ -168,6 +170,22 @@ public final class ClusterNetwork {
     return lane == null || lane.isIdle();
   }
 
+  /** Whether a message needs no queue, because neither a fault nor the clock delays it. */
+  boolean isDirect(NodeId from, NodeId to) {
+    return gate.isOpen() && isFaultFree(from, to);
+  }
+
+  /** Whether only the clock makes messages between these two take the way through a queue. */
+  boolean isOnlyPaced(NodeId one, NodeId other) {
+    return !gate.isOpen()
+        && matrix.faultsOn(one, other) == null
+        && matrix.faultsOn(other, one) == null;
+  }
+
+  public MessageGate gate() {
+    return gate;
+  }
+
   /**
    * Sends one message, subject to the faults on its link. In a node's process, the console first
    * decides what happens to it.
@@ -178,6 +196,11 @@ public final class ClusterNetwork {
    * @return false when it was lost
    */
   public boolean transmit(MessageEnvelope message, Runnable deliver, Runnable lostLater) {
+    return transmit(message, MessageGate.Request.UNKNOWN, deliver, lostLater);
+  }
+
+  boolean transmit(
+      MessageEnvelope message, MessageGate.Request request, Runnable deliver, Runnable lostLater) {
     RemoteFaults console = remote;
     if (console != null) {
       console.transmit(message, deliver, lostLater);
@@ -191,8 +214,9 @@ public final class ClusterNetwork {
             link -> new LinkQueue(seed * 1_000_003 + from.number() * 31L + to.number(), timer));
     long id = messageNumber.incrementAndGet();
     DelayedMessage delayed =
-        new DelayedMessage(id, message, environment().nanoTime(), clockMicros.getAsLong(), deliver);
-    return lane.send(delayed, () -> rules(from, to), this::interceptorFor);
+        new DelayedMessage(
+            id, message, request, environment().nanoTime(), clockMicros.getAsLong(), deliver);
+    return lane.send(delayed, () -> rules(from, to), this::interceptorFor, gate::admit);
   }
 
   /**
@@ -368,6 +392,7 @@ public final class ClusterNetwork {
   /** Refuses connections to this node from now on, as if its process had ended. */
   public void refuseConnections(NodeId endpoint) {
     refusing.add(endpoint);
+    gate.onProcessEnded(endpoint);
     onChange.run();
   }
 

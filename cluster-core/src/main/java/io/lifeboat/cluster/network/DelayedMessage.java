@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.network;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
@@ -17,6 +19,12 @@ final class DelayedMessage {
   /** The id that is used instead of a fault id when the operator holds the message. */
   static final String BY_HAND = "by hand";
 
+  /** The id that is used when the {@link MessageGate} holds or delays the message. */
+  static final String BY_CLOCK = "clock";
+
+  private static final Set<String> WITHOUT_FAULT =
+      ImmutableSet.of(BY_HAND, BY_CLOCK, InFlightMessage.HELD_BY_STEP);
+
   final long id;
   final NodeId from;
   final NodeId to;
@@ -25,6 +33,7 @@ final class DelayedMessage {
   final @Nullable Long term;
   final int bytes;
   final long sinceNanos;
+  final MessageGate.Request request;
   private final long sinceMicros;
   private final Runnable deliver;
 
@@ -37,8 +46,14 @@ final class DelayedMessage {
   private int copies = 1;
 
   DelayedMessage(
-      long id, MessageEnvelope message, long sinceNanos, long sinceMicros, Runnable deliver) {
+      long id,
+      MessageEnvelope message,
+      MessageGate.Request request,
+      long sinceNanos,
+      long sinceMicros,
+      Runnable deliver) {
     this.id = id;
+    this.request = request;
     this.from = message.from();
     this.to = message.to();
     this.kind = message.what().kind();
@@ -95,7 +110,25 @@ final class DelayedMessage {
   /** Undoes the effects of reverted faults. */
   void retainFaults(Set<String> faults) {
     addedNanos.keySet().retainAll(faults);
-    holders.removeIf(holder -> !holder.equals(BY_HAND) && !faults.contains(holder));
+    holders.removeIf(holder -> !WITHOUT_FAULT.contains(holder) && !faults.contains(holder));
+  }
+
+  boolean isPaused() {
+    return holders.contains(BY_CLOCK);
+  }
+
+  boolean isShown() {
+    return holders.contains(InFlightMessage.HELD_BY_STEP);
+  }
+
+  void endPause() {
+    holders.remove(BY_CLOCK);
+    holders.remove(InFlightMessage.HELD_BY_STEP);
+  }
+
+  /** Whether nothing but the clock keeps it from arriving at once. */
+  boolean waitsOnlyForClock() {
+    return Sets.union(holders, addedNanos.keySet()).equals(Set.of(BY_CLOCK));
   }
 
   void removeHold(String holder) {
@@ -118,8 +151,12 @@ final class DelayedMessage {
   InFlightMessage toInFlightMessage() {
     Set<String> faults = new TreeSet<>(addedNanos.keySet());
     faults.addAll(holders);
+    faults.remove(BY_CLOCK);
     List<String> names = new ArrayList<>(faults);
-    Long due = isHeld() ? null : (Long) (sinceMicros + (dueNanos() - sinceNanos) / 1_000);
+    Long due =
+        holders.size() > (isPaused() ? 1 : 0)
+            ? null
+            : (Long) (sinceMicros + (dueNanos() - sinceNanos) / 1_000);
     return new InFlightMessage(id, from, to, kind, answer, term, bytes, sinceMicros, due, names);
   }
 }

@@ -61,7 +61,7 @@ public final class FaultyMessaging implements MessagingService {
     if (isCut(self, to)) {
       return CompletableFuture.completedFuture(null);
     }
-    if (network.isFaultFree(self, to)) {
+    if (network.isDirect(self, to)) {
       return endpoint.sendAsync(address, type, payload);
     }
     Runnable deliver =
@@ -76,6 +76,7 @@ public final class FaultyMessaging implements MessagingService {
     if (!network.transmit(
         new MessageEnvelope(
             self, to, network.classifier().classify(type, payload), false, payload.length),
+        new MessageGate.Request(type, payload),
         deliver,
         () -> network.counters().countCut(self, to))) {
       network.counters().countCut(self, to);
@@ -135,13 +136,13 @@ public final class FaultyMessaging implements MessagingService {
     Call call =
         new Call(
             to,
-            type,
+            new MessageGate.Request(type, payload),
             () -> network.classifier().classify(type, payload),
             network.environment().nanoTime(),
             timeoutMs,
             executor);
     CompletableFuture<byte[]> exchange;
-    boolean plain = network.isFaultFree(self, to);
+    boolean plain = network.isDirect(self, to);
     if (plain) {
       exchange = endpoint.request(address, type, payload, timeoutMs, executor);
     } else {
@@ -152,6 +153,7 @@ public final class FaultyMessaging implements MessagingService {
                   endpoint.request(address, type, payload, timeoutMs, executor), exchange);
       if (!network.transmit(
           new MessageEnvelope(self, to, call.what().get(), false, payload.length),
+          call.request(),
           deliver,
           FaultyMessaging::countAtTimeout)) {
         network.counters().countCut(self, to);
@@ -189,7 +191,7 @@ public final class FaultyMessaging implements MessagingService {
     if (isCut(to, self)) {
       return network.timeoutFuture(remainingMs(call));
     }
-    if (network.isFaultFree(to, self)) {
+    if (network.isDirect(to, self)) {
       recordRoundTrip(call);
       return CompletableFuture.completedFuture(answer);
     }
@@ -197,6 +199,7 @@ public final class FaultyMessaging implements MessagingService {
     Runnable deliver = () -> call.executor().execute(() -> result.complete(answer));
     if (!network.transmit(
         new MessageEnvelope(to, self, call.what().get(), true, answer.length),
+        call.request(),
         deliver,
         FaultyMessaging::countAtTimeout)) {
       network.counters().countCut(to, self);
@@ -217,7 +220,7 @@ public final class FaultyMessaging implements MessagingService {
    * blame.
    */
   private void recordTimeout(NodeId to, boolean plain) {
-    if (plain) {
+    if (plain || network.isOnlyPaced(self, to)) {
       network.counters().countUnanswered(self, to);
     } else {
       network.counters().countLate(self, to);
@@ -225,7 +228,7 @@ public final class FaultyMessaging implements MessagingService {
   }
 
   private void recordRoundTrip(Call call) {
-    if (network.classifier().isRaft(call.type())) {
+    if (network.classifier().isRaft(call.request().type())) {
       long micros = TimeUnit.NANOSECONDS.toMicros(elapsedNanos(call));
       network.counters().recordRoundTrip(self, call.to(), micros);
     }
@@ -234,7 +237,7 @@ public final class FaultyMessaging implements MessagingService {
   /** A request, with the data needed to complete its response. */
   private record Call(
       NodeId to,
-      String type,
+      MessageGate.Request request,
       Supplier<MessageClassifier.Classification> what,
       long sinceNanos,
       long timeoutMs,

@@ -17,6 +17,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,12 +53,14 @@ final class LinkQueue {
    * @param currentRules the current rules for this link
    * @param traps the interceptor that waits for this message, or null; it stays active when the
    *     message is lost first
+   * @param gate holds or delays it for the sake of the clock
    * @return false when it was lost
    */
   boolean send(
       DelayedMessage delayed,
       Supplier<List<LinkFaultRule>> currentRules,
-      Function<DelayedMessage, @Nullable MessageInterceptor> traps) {
+      Function<DelayedMessage, @Nullable MessageInterceptor> traps,
+      Consumer<DelayedMessage> gate) {
     synchronized (this) {
       List<LinkFaultRule> rules = currentRules.get();
       MessageInterceptor trap = traps.apply(delayed);
@@ -73,6 +76,7 @@ final class LinkQueue {
       if (trap != null) {
         trap.applyTo(delayed);
       }
+      gate.accept(delayed);
       boolean stays = delayed.isHeldOrDelayed() || !idle;
       if (stays && !enqueue(delayed, rules)) {
         return false;
@@ -199,6 +203,18 @@ final class LinkQueue {
     return Optional.ofNullable(seen);
   }
 
+  /** Changes all waiting messages. */
+  void updateAll(Consumer<DelayedMessage> doing) {
+    synchronized (this) {
+      waiting.forEach(doing);
+    }
+    deliverDue();
+  }
+
+  synchronized List<DelayedMessage> select(Predicate<DelayedMessage> which) {
+    return waiting.stream().filter(which).toList();
+  }
+
   /** Drops one waiting message. */
   synchronized Optional<InFlightMessage> drop(long id) {
     for (Iterator<DelayedMessage> each = waiting.iterator(); each.hasNext(); ) {
@@ -214,7 +230,8 @@ final class LinkQueue {
   }
 
   synchronized void collectInFlight(List<InFlightMessage> seen) {
-    waiting.forEach(delayed -> seen.add(delayed.toInFlightMessage()));
+    select(delayed -> !delayed.waitsOnlyForClock())
+        .forEach(delayed -> seen.add(delayed.toInFlightMessage()));
   }
 
   private void onTimer() {

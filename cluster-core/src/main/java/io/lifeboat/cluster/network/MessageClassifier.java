@@ -29,6 +29,11 @@ public interface MessageClassifier {
 
   Classification classify(String type, byte[] payload);
 
+  /** Whether this one-way message responds to another. */
+  default boolean isResponse(String type, byte[] payload) {
+    return false;
+  }
+
   /**
    * The kind of a request.
    *

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Futures;
@@ -22,7 +23,6 @@ import io.lifeboat.cluster.fact.ObservedFactSink;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
-import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
@@ -110,7 +110,7 @@ public final class ClusterContext {
 
   /** Whether the nodes are threads of this process. */
   public static boolean runsNodesAsThreads(ClusterConfig config) {
-    return config.hosting().placement() == Placement.THREADS && !config.engine().isExternal();
+    return NotOffered.hasOwnClock(config.engine(), config.hosting().placement());
   }
 
   // Nodes

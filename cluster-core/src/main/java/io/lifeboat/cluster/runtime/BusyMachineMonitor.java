@@ -10,7 +10,10 @@ import io.lifeboat.cluster.fact.FactSink;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reports each second of a drill in which the machine was overloaded. Thread-safe. */
+/**
+ * Reports each second of a drill in which the machine was overloaded, for clusters whose clock
+ * cannot wait for it. Thread-safe.
+ */
 final class BusyMachineMonitor implements FactListener, AutoCloseable {
   private static final long PERIOD_MS = 1_000;
 

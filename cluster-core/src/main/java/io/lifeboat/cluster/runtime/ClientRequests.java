@@ -17,12 +17,14 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.stepping.ClockCommands;
 import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.WriteLedger;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Client requests outside the load: those of an operator, an outside client or an audit. */
@@ -35,8 +37,13 @@ record ClientRequests(
     ValueSampler values,
     ScriptedKeys scripted,
     WrongReplicas wrong,
+    @Nullable ClockCommands clock,
     String loadPrefix) {
   private static final long CONFIRMATION_MS = 1_000;
+
+  boolean isPaused() {
+    return clock != null && clock.isPaused();
+  }
 
   KeyLimits limits() {
     return context.engine.limits(context.config);
@@ -70,15 +77,20 @@ record ClientRequests(
     return limits()
         .refusal(key, value)
         .map(why -> Outcomes.fail(FailReason.BAD_ARGUMENT, why))
-        .orElseGet(() -> submitWrite(id, key, value, priority).thenApply(Outcomes::of));
+        .orElseGet(() -> {
+          Operation.Put put = new Operation.Put(key, value);
+          Supplier<CompletableFuture<Outcome>> submit =
+              () -> submitWrite(id, put, priority).thenApply(Outcomes::of);
+          return clock == null ? submit.get() : clock.follow(put, submit);
+        });
   }
 
   private CompletableFuture<OperationResult> submitWrite(
-      CommandId id, String key, String value, @Nullable RequestPriority priority) {
-    Operation put = new Operation.Put(key, value);
+      CommandId id, Operation.Put put, @Nullable RequestPriority priority) {
+    String key = put.key();
     Consumer<OperationResult> ledger =
         key.startsWith(loadPrefix) && Fact.KeysDeleted.isLoadKey(key)
-            ? result -> writes.recordWrite(key, value, result)
+            ? result -> writes.recordWrite(key, put.value(), result)
             : writes.recordCall(put, startsEmpty());
     return submitAsOperator(id, put, priority)
         .thenApply(result -> {

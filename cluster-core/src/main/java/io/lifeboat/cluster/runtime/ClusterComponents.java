@@ -59,6 +59,7 @@ import io.lifeboat.cluster.recovery.repair.MemoryDamageHandler;
 import io.lifeboat.cluster.recovery.repair.QuorumRecovery;
 import io.lifeboat.cluster.recovery.repair.RepairService;
 import io.lifeboat.cluster.recovery.repair.StateCopyGuard;
+import io.lifeboat.cluster.stepping.ClockCommands;
 import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.OutsideWrites;
@@ -112,6 +113,9 @@ final class ClusterComponents {
   final ValueSampler values;
   final SilentProcessMonitor silent;
   final @Nullable ExternalParts external;
+
+  /** Null if the cluster runs on the machine's clock. */
+  final @Nullable ClockCommands clock;
 
   /** May be read from any thread. */
   final Set<SwitchName> switchesOn = ConcurrentHashMap.newKeySet();
@@ -173,10 +177,24 @@ final class ClusterComponents {
     context.facts.observe(values::onFact);
     this.scripted =
         new ScriptedKeys(fact -> facts.offer(NodeId.CLIENT.value(), fact), client::submit);
+    this.clock =
+        environment
+            .control()
+            .map(control -> new ClockCommands(context, control, client, this::sampleAtRest))
+            .orElse(null);
     OutsideWrites outsideWrites = new OutsideWrites();
     ClientRequests clients =
         new ClientRequests(
-            context, gateway, client, operations, writes, values, scripted, wrong, loadPrefix);
+            context,
+            gateway,
+            client,
+            operations,
+            writes,
+            values,
+            scripted,
+            wrong,
+            clock,
+            loadPrefix);
     this.outside = new OutsideClients(clients, outsideWrites, config.access().role());
     this.workload =
         new WorkloadGenerator(
@@ -325,7 +343,8 @@ final class ClusterComponents {
             context,
             operator,
             nemesis,
-            new SwitchCommands(context, switchesOn, degradation, security));
+            new SwitchCommands(context, switchesOn, degradation, security),
+            clock);
     addMembers(members);
     switchesOn.addAll(NotOffered.switchesOf(config.engine(), config.tolerance()));
     if (config.strategies().contains(Strategy.BACKUP) && program == null) {
@@ -366,6 +385,14 @@ final class ClusterComponents {
     degradation.onStoreReplaced();
     comparison.onQuorumRecovered();
     backups.onQuorumRecovered(keptIndex);
+  }
+
+  /** During a pause, no timer asks for these. */
+  private void sampleAtRest() {
+    sampler.sampleLevels();
+    sampler.publishInFlight();
+    sampler.sampleDigests();
+    values.sample();
   }
 
   private boolean awaitsSettings() {

@@ -117,7 +117,7 @@ final class ClusterConductor implements AutoCloseable {
           DegradationController.TICK_MS,
           components.idleMode.throttled(components.degradation::tick));
       threads.scheduleEvery(FIGURES_MS, components.sampler::sampleMetrics);
-      threads.scheduleEvery(HISTORY_MS, components.judge::report);
+      threads.scheduleEvery(HISTORY_MS, this::reportEachSecond);
       threads.scheduleEvery(
           DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, components.sampler::sampleDigests);
       threads.scheduleEvery(DIGESTS_MS, DIGESTS_BEFORE_FIGURES_MS, components.values::sample);
@@ -164,6 +164,13 @@ final class ClusterConductor implements AutoCloseable {
           });
     });
     return all;
+  }
+
+  private void reportEachSecond() {
+    components.judge.report();
+    if (components.clock != null) {
+      components.clock.reportWaiting();
+    }
   }
 
   CompletionStage<Outcome> submit(CommandId id, Command command, Actor actor) {
@@ -222,6 +229,9 @@ final class ClusterConductor implements AutoCloseable {
 
   @Override
   public void close() {
+    if (components.clock != null) {
+      components.clock.close();
+    }
     components.workload.stop();
     threads.workload.shutdownNow();
     components.gateway.close();

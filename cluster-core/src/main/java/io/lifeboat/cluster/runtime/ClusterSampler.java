@@ -77,7 +77,7 @@ final class ClusterSampler {
   }
 
   /** Reports the messages in flight, and once more when there are none. */
-  private void publishInFlight() {
+  void publishInFlight() {
     Fact.MessagesInFlight now = context.network.inFlight();
     if (now.total() > 0 || reportedInFlight > 0) {
       reportedInFlight = now.total();

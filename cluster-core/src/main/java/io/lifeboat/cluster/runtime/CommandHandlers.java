@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.CommandKind;
@@ -15,12 +16,18 @@ import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.nemesis.Nemesis;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.stepping.ClockCommands;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Checks a command and passes it to the handler of its family. */
 record CommandHandlers(
-    ClusterContext context, OperatorCommands operator, Nemesis nemesis, SwitchCommands switches) {
+    ClusterContext context,
+    OperatorCommands operator,
+    Nemesis nemesis,
+    SwitchCommands switches,
+    @Nullable ClockCommands clock) {
 
   CompletableFuture<Outcome> handle(CommandId id, Command command) {
     Optional<Explanation> missing =
@@ -49,6 +56,12 @@ record CommandHandlers(
       case OperatorCommand c -> operator.handle(id, c);
       case NemesisCommand c -> nemesis.handle(id, c);
       case SwitchCommand c -> switches.set(id, c);
+      case ClockCommand c ->
+          clock == null
+              ? Outcomes.fail(FailReason.WRONG_STATE, Explanation.CLOCK_OF_MACHINE)
+              : clock.handle(id, c);
+      case LogbookCommand.Hold(boolean begins) when clock != null ->
+          clock.handle(id, begins ? new ClockCommand.Pause() : new ClockCommand.Resume());
       case LogbookCommand _ -> CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
     };
   }

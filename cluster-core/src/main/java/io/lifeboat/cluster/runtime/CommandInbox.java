@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.runtime;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -11,6 +12,7 @@ import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.node.NoSuchNodeException;
 import io.lifeboat.cluster.node.Outcomes;
+import io.lifeboat.cluster.stepping.ClockCommands;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -53,6 +55,10 @@ final class CommandInbox {
             handlers.context().effects,
             (ms, task) -> thread.schedule(task, ms, TimeUnit.MILLISECONDS));
     processes.onEnded(open::onNodeTerminated);
+    ClockCommands clock = handlers.clock();
+    if (clock != null) {
+      clock.setOpenCommands(open::ids);
+    }
   }
 
   CompletionStage<Outcome> submit(CommandId id, Command command) {
@@ -64,6 +70,10 @@ final class CommandInbox {
       thread.execute(() -> {
         free.release();
         open.track(id, command, handlers.context().members().size(), execute(id, command));
+        ClockCommands clock = handlers.clock();
+        if (clock != null && !(command instanceof ClockCommand)) {
+          clock.afterCommand();
+        }
       });
     } catch (RejectedExecutionException e) {
       free.release();

@@ -29,6 +29,7 @@ import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
 import io.lifeboat.cluster.model.TimeMode;
+import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.cluster.storage.keyvalue.RecordedValue;
@@ -78,25 +79,36 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
 
   /** Creates a cluster that has not started. {@link #start} opens its files and ports. */
   public EmbeddedCluster(ClusterConfig config) {
-    this(config, true);
+    this(config, true, environmentFor(config));
   }
 
   /** The same, but it writes no recording into a data directory, and deletes none there. */
   public static EmbeddedCluster unrecorded(ClusterConfig config) {
-    return new EmbeddedCluster(config, false);
+    return new EmbeddedCluster(config, false, environmentFor(config));
   }
 
-  private EmbeddedCluster(ClusterConfig config, boolean isRecorded) {
+  /** A cluster whose clock never waits, so that its facts measure the machine. */
+  public static EmbeddedCluster forBenchmark(ClusterConfig config) {
+    return new EmbeddedCluster(config, true, Environment.real());
+  }
+
+  private static Environment environmentFor(ClusterConfig config) {
+    if (config.time() == TimeMode.SIMULATED) {
+      return Environment.simulated(config.seed());
+    }
+    return ClusterContext.runsNodesAsThreads(config) ? Environment.pausable() : Environment.real();
+  }
+
+  private EmbeddedCluster(ClusterConfig config, boolean isRecorded, Environment environment) {
     this.config = config;
     this.isRecorded = isRecorded;
-    this.environment =
-        config.time() == TimeMode.SIMULATED
-            ? Environment.simulated(config.seed())
-            : Environment.real();
+    this.environment = environment;
     this.starter = environment.newExecutor("cluster-start");
     this.facts = new FactPump(environment, config.hosting().placement() != Placement.THREADS);
     this.busyMachine = new BusyMachineMonitor(environment, facts);
-    facts.subscribe(busyMachine);
+    if (environment.control().isEmpty()) {
+      facts.subscribe(busyMachine);
+    }
     this.audit = new CommandAudit(config, environment, this::dataRoot);
   }
 

@@ -46,6 +46,9 @@ record OutsideClients(ClientRequests requests, OutsideWrites writes, AccessRole 
     if (refusal != null) {
       return CompletableFuture.completedStage(refusal);
     }
+    if (requests.isPaused()) {
+      return ClientPort.unavailable(Explanation.CLOCK_PAUSED.of()).send(request);
+    }
     if (operation.isWrite() && !writes.tryBegin()) {
       requests.gateway().recordNotSent(request.priority(), RequestKind.WRITE, 0);
       return ClientPort.unavailable(Explanation.WRITES_PAUSED.of()).send(request);

@@ -7,6 +7,8 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.node.CommandEffects;
 import io.lifeboat.cluster.text.Phrase;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -87,6 +89,10 @@ final class PendingCommands {
     } catch (RejectedExecutionException closing) {
       complete(id, new Outcome.Info(Explanation.CLUSTER_CLOSED.of()));
     }
+  }
+
+  List<CommandId> ids() {
+    return open.keySet().stream().sorted(Comparator.comparing(CommandId::value)).toList();
   }
 
   /** Gives a command its outcome, unless it has one. */

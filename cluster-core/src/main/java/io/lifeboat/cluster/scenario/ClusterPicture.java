@@ -9,10 +9,13 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Role;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,7 @@ public final class ClusterPicture {
   private final Map<String, List<NodeId>> isolations = new HashMap<>();
   private final Map<NodeId, Long> lastIndices = new HashMap<>();
   private final Map<NodeId, Fact.LogShape> logs = new HashMap<>();
+  private final SequencedSet<NodeId> candidates = new LinkedHashSet<>();
   private final InFlightCommands commands = new InFlightCommands();
   private CommittedLog committed = CommittedLog.NONE;
   private ClusterState state = ClusterState.BLANK;
@@ -32,6 +36,9 @@ public final class ClusterPicture {
     state = state.next(record.fact(), record.atMicros());
     committed = committed.next(record.fact());
     switch (record.fact()) {
+      case Fact.RoleChanged f when f.role() == Role.CANDIDATE -> candidates.addFirst(f.node());
+      case Fact.RoleChanged f -> candidates.remove(f.node());
+      case Fact.NodeStarting f -> candidates.remove(f.node());
       case Fact.NodeRemoved removed -> forgetLog(removed.node());
       case Fact.NodeLevels levels -> lastIndices.put(levels.node(), levels.lastLogIndex());
       case Fact.LogShape log -> logs.put(log.node(), log);
@@ -100,6 +107,11 @@ public final class ClusterPicture {
     Fact.LogShape log = logs.get(node);
     long last = lastIndices.getOrDefault(node, 0L);
     return log == null ? last : committed.validIndex(log.runs(), log.snapshotIndex(), last);
+  }
+
+  /** The latest first. */
+  List<NodeId> candidates() {
+    return List.copyOf(candidates);
   }
 
   List<NodeId> isolated() {

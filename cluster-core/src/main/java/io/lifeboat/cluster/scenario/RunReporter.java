@@ -131,7 +131,13 @@ final class RunReporter {
             : new ScenarioReport.UnansweredWrites(
                 audit.notKnownApplied(), audit.notKnown() - audit.notKnownApplied()),
         scenario.engine().isImplied() ? null : scenario.engine().word(),
-        time == TimeMode.REAL ? null : "simulated");
+        time == TimeMode.REAL ? null : "simulated",
+        state
+            .environment
+            .control()
+            .map(clock -> clock.waited().toMillis())
+            .filter(ms -> ms > 0)
+            .orElse(null));
   }
 
   private ScenarioReport.Operations operations(OperationCounter.Totals totals) {

@@ -31,6 +31,8 @@ import tools.jackson.databind.ObjectWriter;
  * @param algorithm "raft" or "paxos"; null in older reports, which all used Raft
  * @param engine its name; null for the usual engine of the algorithm
  * @param time "simulated", or null for real time
+ * @param clockWaitedMs the time in which the machine did not let the cluster run, and which no
+ *     other figure includes; null if there was none
  */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record ScenarioReport(
@@ -55,7 +57,8 @@ public record ScenarioReport(
     @Nullable String algorithm,
     @Nullable UnansweredWrites unansweredWrites,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String engine,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String time) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String time,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long clockWaitedMs) {
 
   private static final ObjectWriter WRITER =
       JsonMappers.INDENTED

@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.command.Arguments;
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -9,6 +10,7 @@ import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.StepEvent;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.FileError;
@@ -56,12 +58,18 @@ public final class StepKinds {
   private static final Property<Shape.Words<ToleranceLevel>> LEVEL =
       Property.constant("level", ToleranceLevel.class);
 
+  private static final Property<Shape.Words<StepEvent>> UP_TO =
+      Property.constant("upTo", StepEvent.class).optional();
+
   private static final Map<String, Kind> KINDS = kinds();
 
   /** A step of a drill or a demonstration, which cannot wait for events and recoveries. */
-  public static final Shape.Tagged TIMED = shape("step", false);
+  public static final Shape.Tagged TIMED = shape("step", false, false);
 
-  public static final Shape.Tagged IN_SCENARIO = shape("scenario-step", true);
+  /** A step in a talk or a terminal. No schedule waits on the clock there, so it may be stopped. */
+  public static final Shape.Tagged BY_HAND = shape("step", false, true);
+
+  public static final Shape.Tagged IN_SCENARIO = shape("scenario-step", true, false);
 
   private StepKinds() {}
 
@@ -116,14 +124,16 @@ public final class StepKinds {
       case "choose-level" -> SwitchSteps.CHOOSE_LEVEL;
       case "activate-policy" -> PolicyStep.ACTIVATE;
       case "set-tolerance" -> DescribedSteps.of(command, LEVEL, step -> step.word(LEVEL));
+      case "step-clock" ->
+          DescribedSteps.of(command, UP_TO, step -> step.has(UP_TO) ? step.word(UP_TO) : null);
       default -> DescribedSteps.of(command);
     };
   }
 
-  private static Shape.Tagged shape(String id, boolean canWait) {
+  private static Shape.Tagged shape(String id, boolean canWait, boolean hasClock) {
     Map<String, Shape.Obj> shapes = new LinkedHashMap<>();
     KINDS.forEach((word, kind) -> {
-      if (canWait || !word.equals(AWAIT_RECOVERY)) {
+      if ((canWait || !word.equals(AWAIT_RECOVERY)) && (hasClock || !isForClock(word))) {
         shapes.put(
             word,
             Shape.Obj.of(FileError.THE_STEP.of(word), AT, Property.word(DO, List.of(word)))
@@ -132,6 +142,14 @@ public final class StepKinds {
       }
     });
     return new Shape.Tagged(id, FileError.A_STEP.of(), DO, shapes);
+  }
+
+  /** Whether the step with this name pauses, steps or slows the clock. */
+  public static boolean isForClock(String name) {
+    return CommandType.all().stream()
+        .anyMatch(type ->
+            type.word().equals(name)
+                && ClockCommand.class.isAssignableFrom(type.description().type()));
   }
 
   /** The names of all kinds of steps. */
@@ -156,7 +174,7 @@ public final class StepKinds {
   public static List<Step> readAll(List<Located> values, Context context, Mistakes mistakes) {
     List<Step> steps = new ArrayList<>();
     for (Located value : values) {
-      ObjectReader.of(value, context.canWait ? IN_SCENARIO : TIMED, mistakes)
+      ObjectReader.of(value, context.shape, mistakes)
           .ifPresentOrElse(step -> steps.add(read(step, context)), () -> context.steps++);
     }
     return steps;
@@ -233,8 +251,7 @@ public final class StepKinds {
     private long atMs;
     private int steps;
 
-    /** Only the runner of scenarios can wait for events and recoveries. */
-    private boolean canWait;
+    private Shape.Tagged shape = TIMED;
 
     private @Nullable EventKind event;
 
@@ -245,9 +262,16 @@ public final class StepKinds {
       this.workload = workload;
     }
 
+    /** The context of steps of the shape {@link #BY_HAND}. */
+    public static Context byHand(int nodes, long durationMs, WorkloadSettings workload) {
+      Context context = new Context(nodes, durationMs, workload);
+      context.shape = BY_HAND;
+      return context;
+    }
+
     static Context ofScenario(int nodes, long durationMs, WorkloadSettings workload) {
       Context context = new Context(nodes, durationMs, workload);
-      context.canWait = true;
+      context.shape = IN_SCENARIO;
       return context;
     }
 

@@ -19,6 +19,7 @@ public record Target(List<Selector> selectors) {
       Sets.immutableEnumSet(
           ByRole.LEADER,
           ByRole.FOLLOWER,
+          ByRole.CANDIDATE,
           ByRole.RANDOM,
           ByRole.MINORITY,
           ByRole.MAJORITY,
@@ -73,6 +74,8 @@ public record Target(List<Selector> selectors) {
     LEADER,
     /** One running node that does not lead, chosen by the seed. */
     FOLLOWER,
+    /** The running node that has last asked for votes, and still does. */
+    CANDIDATE,
     /** One running node, chosen by the seed. */
     RANDOM,
     /** The largest minority, chosen by the seed among the running nodes. */

@@ -91,6 +91,7 @@ public final class TargetResolver {
           choose(
               TargetRole.ONE,
               preferIdle(running.stream().filter(node -> !node.equals(picture.leader())).toList()));
+      case CANDIDATE -> picture.candidates().stream().filter(running::contains).limit(1).toList();
       case RANDOM -> choose(TargetRole.ONE, preferIdle(running));
       case MINORITY -> choose(TargetRole.MINORITY, running);
       case MAJORITY -> choose(TargetRole.MAJORITY, running);

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.history;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -42,6 +43,7 @@ import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.model.ReplicationProgress;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SlotRow;
+import io.lifeboat.cluster.model.StepEvent;
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.TermRun;
@@ -266,8 +268,26 @@ public final class SampleFacts {
     facts.add(new Fact.RevisionSetBack(203, 3));
     facts.add(new Fact.SnapshotsChecked(false));
     facts.add(new Fact.MachineBusy(400, 1_000));
+    addClock(facts);
     facts.add(new Fact.ClusterStopped());
     return facts;
+  }
+
+  private static void addClock(List<Fact> facts) {
+    List.of(
+            new ClockCommand.Pause(),
+            new ClockCommand.Step(StepEvent.VOTE),
+            new ClockCommand.SetSpeed(25),
+            new ClockCommand.Resume())
+        .forEach(
+            each -> facts.add(new Fact.CommandRequested(new CommandId("c97"), each, null, null)));
+    facts.add(new Fact.ClockChanged(true, 25));
+    facts.add(new Fact.ClockStepped(StepEvent.VOTE, Explanation.STEP_VOTE.of(N1, N2, 2, 3)));
+    facts.add(new Fact.ClusterAtRest(List.of(new CommandId("c96"))));
+    facts.add(
+        new Fact.WriteFollowed(
+            "k", List.of(StepEvent.WRITE_STORED), List.of(N1), Explanation.WRITE_STORED.of(N1)));
+    facts.add(new Fact.ClockWaited(420));
   }
 
   /** Links that do not do as they should, members that come and go, logs looked into. */

@@ -45,7 +45,7 @@ class PlanGeneratorTest {
       events.add(step.fields().get("when"));
     }
 
-    Set<String> expected = new HashSet<>(StepKinds.names());
+    Set<String> expected = new HashSet<>(StepKinds.IN_SCENARIO.kinds().keySet());
     // These came after the hunt's release. As moves, they would change its seeds' plans.
     expected.remove(CommandKind.DELETE_OLD_LOAD.word());
     expected.remove(CommandKind.ACTIVATE_POLICY.word());

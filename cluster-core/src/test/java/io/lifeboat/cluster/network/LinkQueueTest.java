@@ -57,11 +57,15 @@ class LinkQueueTest {
             number,
             new MessageEnvelope(
                 N1, N2, new MessageClassifier.Classification(kind, 3L), answer, 100),
+            MessageGate.Request.UNKNOWN,
             System.nanoTime(),
             0,
             () -> arrived.add(number));
     return lane.send(
-        delayed, () -> List.of(rules), each -> trap != null && trap.matches(each) ? trap : null);
+        delayed,
+        () -> List.of(rules),
+        each -> trap != null && trap.matches(each) ? trap : null,
+        _ -> {});
   }
 
   private boolean send(LinkFaultRule... rules) {
@@ -209,11 +213,13 @@ class LinkQueueTest {
                         new MessageClassifier.Classification(MessageKind.CLIENT, null),
                         false,
                         10),
+                    MessageGate.Request.UNKNOWN,
                     System.nanoTime(),
                     0,
                     () -> {}),
                 () -> List.of(lossy),
-                each -> null))
+                each -> null,
+                _ -> {}))
         .toList();
   }
 
@@ -302,6 +308,7 @@ class LinkQueueTest {
             1,
             new MessageEnvelope(
                 N1, N2, new MessageClassifier.Classification(MessageKind.APPEND, 3L), false, 100),
+            MessageGate.Request.UNKNOWN,
             System.nanoTime(),
             0,
             () -> arrived.add(1));
@@ -317,7 +324,8 @@ class LinkQueueTest {
                           || ending.getState() == Thread.State.TERMINATED);
               return List.of(hold);
             },
-            each -> null);
+            each -> null,
+            _ -> {});
 
     assertThat(survived).isTrue();
     await().atMost(SOON).until(() -> arrived.equals(List.of(1)));

@@ -125,7 +125,7 @@ class GatewayCostTest {
             .withWorkload(load);
     Sums sums = new Sums();
     List<Turn> turns = new ArrayList<>();
-    try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
+    try (EmbeddedCluster cluster = EmbeddedCluster.forBenchmark(config)) {
       FactWatch watch = new FactWatch(cluster);
       cluster.subscribe(record -> count(record, sums));
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);

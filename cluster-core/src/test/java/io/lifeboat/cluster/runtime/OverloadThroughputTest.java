@@ -55,7 +55,7 @@ class OverloadThroughputTest {
     lines.add("| acknowledged/s with %s | without | ratio |".formatted(POLICY));
     lines.add("|---|---|---|");
     List<Double> ratios = new ArrayList<>();
-    try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
+    try (EmbeddedCluster cluster = EmbeddedCluster.forBenchmark(config)) {
       FactWatch watch = new FactWatch(cluster);
       cluster.start().toCompletableFuture().get(60, TimeUnit.SECONDS);
       watch.awaitLeaderAfter(0);

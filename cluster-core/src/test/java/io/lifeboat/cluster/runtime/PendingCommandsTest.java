@@ -2,6 +2,7 @@ package io.lifeboat.cluster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -108,6 +109,7 @@ class PendingCommandsTest {
           OperatorCommand.InspectRecords _,
           NemesisCommand.UnfreezeNode _,
           NemesisCommand.RejoinNode _,
+          ClockCommand _,
           LogbookCommand _ ->
           true;
       case NemesisCommand.Inject _ ->

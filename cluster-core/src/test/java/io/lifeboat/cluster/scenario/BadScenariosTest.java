@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,8 @@ class BadScenariosTest {
   private static final Pattern SECTION = Pattern.compile("^" + HEAD, Pattern.MULTILINE);
 
   /** Left out of the golden file, so that a new step does not change it. */
-  private static final String ALL_STEPS = Alternatives.anyOf(StepKinds.names()).toString();
+  private static final String ALL_STEPS =
+      Alternatives.anyOf(List.copyOf(StepKinds.IN_SCENARIO.kinds().keySet())).toString();
 
   private static final String SAYS = "--- says\n";
 

@@ -76,6 +76,7 @@ class ComparisonReaderTest {
             null,
             null,
             null,
+            null,
             null),
         List.of(MOMENT, new ServiceMoment(500, 250, 0, 0, 0)),
         null,

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.command;
 
 import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.CommandType;
@@ -59,7 +60,9 @@ final class CommandPreview {
             .map(alike -> PreviewFormatter.describe(alike, state))
             .reduce((first, next) -> joinSentences(first, next))
             .orElseThrow();
-    return withRevert(joinSentences(effect, describeQuorum(all, state)), all);
+    return all.getFirst() instanceof ClockCommand
+        ? effect
+        : withRevert(joinSentences(effect, describeQuorum(all, state)), all);
   }
 
   /** Groups of successive commands that do the same to different nodes. */

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.command;
 import static io.lifeboat.console.application.state.narration.Wording.joinSentences;
 
 import io.lifeboat.cluster.command.Arguments;
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
@@ -61,6 +62,7 @@ final class PreviewFormatter {
           case NemesisCommand c -> describeNemesisCommand(c, nodes, state);
           case SwitchCommand.SetSwitch c -> Text.of(SwitchFormatter.effect(c.name(), c.on()));
           case SwitchCommand c -> DegradationPreview.of(c, state);
+          case ClockCommand c -> plain(c, nodes, state);
           case LogbookCommand c -> LogbookEvents.summarize(c);
         };
     return description.requires(Precondition.INTACT_MAJORITY)

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceState;
+import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.HttpMsg;
 import io.lifeboat.console.application.text.Messages;
@@ -82,20 +83,21 @@ final class Routes {
 
   private static Response health(ConsoleState state, Messages messages) {
     ServiceState service = state.service();
+    ServiceStatus status = state.clock().isPaused() ? ServiceStatus.UNKNOWN : service.status();
     NodeId leader = service.leader();
     String json =
         JsonMappers.ONE_LINE
             .createObjectNode()
-            .put("status", kebabCase(service.status()))
+            .put("status", kebabCase(status))
             .put("leader", leader == null ? null : leader.toString())
             .put("term", service.term())
             .put("summary", messages.format(Headline.of(state).sentence()))
             .toString();
-    int status =
-        switch (service.status()) {
+    int code =
+        switch (status) {
           case UP, DEGRADED -> 200;
           case DOWN, UNKNOWN -> 503;
         };
-    return Response.line(status, json).with("Content-Type", "application/json");
+    return Response.line(code, json).with("Content-Type", "application/json");
   }
 }

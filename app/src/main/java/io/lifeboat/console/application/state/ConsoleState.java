@@ -148,6 +148,17 @@ public record ConsoleState(
     return alarms.groupedByCause(ledger.hidden());
   }
 
+  public ClockState clock() {
+    return run.clock();
+  }
+
+  /** The commands that cannot end until the clock moves. */
+  public List<LoggedCommand> waitingCommands() {
+    return commands().stream()
+        .filter(each -> each.outcome() == null && clock().waiting().contains(each.id()))
+        .toList();
+  }
+
   public Membership members() {
     return cluster.members();
   }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LogbookCommand;
@@ -30,12 +31,12 @@ public record LoggedCommand(
 
   /**
    * Notes are not requests to the cluster. Heal all unlocks the faults that it has locked, which is
-   * news only if it fails.
+   * news only if it fails, and the clock has events of its own.
    */
   public static boolean isWorthShowing(@Nullable Command command, @Nullable Outcome outcome) {
     return switch (command) {
       case LogbookCommand _ -> false;
-      case RearmFaults _ -> outcome != null && !(outcome instanceof Outcome.Ok);
+      case RearmFaults _, ClockCommand _ -> outcome != null && !(outcome instanceof Outcome.Ok);
       case null, default -> true;
     };
   }

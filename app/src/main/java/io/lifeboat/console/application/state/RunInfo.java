@@ -27,7 +27,9 @@ public record RunInfo(
     boolean unserved,
     @Nullable Pause pause,
     EngineKind engine,
-    DeploymentState deployment) {
+    DeploymentState deployment,
+    ClockState clock) {
+
   public static final RunInfo NONE =
       new RunInfo(
           ConsoleState.Phase.BLANK,
@@ -41,7 +43,8 @@ public record RunInfo(
           false,
           null,
           EngineKind.ATOMIX,
-          DeploymentState.NONE);
+          DeploymentState.NONE,
+          ClockState.RUNNING);
 
   /** A period in which no thread of the process ran. */
   public record Pause(long fromMicros, long forMs) {
@@ -62,7 +65,7 @@ public record RunInfo(
 
   public RunInfo withPause(long atMicros, Fact.MachinePaused f) {
     Pause last = new Pause(atMicros, f.pausedMs());
-    return with(phase, housekeeping, unserved, last, deployment);
+    return with(phase, housekeeping, unserved, last, deployment, clock);
   }
 
   /**
@@ -79,19 +82,23 @@ public record RunInfo(
   }
 
   private RunInfo withUnserved(boolean waits) {
-    return with(phase, housekeeping, waits, pause, deployment);
+    return with(phase, housekeeping, waits, pause, deployment, clock);
   }
 
   public RunInfo withPhase(ConsoleState.Phase next) {
-    return with(next, housekeeping, unserved, pause, deployment);
+    return with(next, housekeeping, unserved, pause, deployment, clock);
   }
 
   public RunInfo withHousekeeping(boolean now) {
-    return with(phase, now, unserved, pause, deployment);
+    return with(phase, now, unserved, pause, deployment, clock);
   }
 
   public RunInfo with(DeploymentState next) {
-    return with(phase, housekeeping, unserved, pause, next);
+    return with(phase, housekeeping, unserved, pause, next, clock);
+  }
+
+  public RunInfo with(ClockState next) {
+    return with(phase, housekeeping, unserved, pause, deployment, next);
   }
 
   /** Replaces everything that can change during a run. */
@@ -100,7 +107,8 @@ public record RunInfo(
       boolean housekeeping,
       boolean unserved,
       @Nullable Pause pause,
-      DeploymentState deployment) {
+      DeploymentState deployment,
+      ClockState clock) {
     return new RunInfo(
         phase,
         size,
@@ -113,6 +121,7 @@ public record RunInfo(
         unserved,
         pause,
         engine,
-        deployment);
+        deployment,
+        clock);
   }
 }

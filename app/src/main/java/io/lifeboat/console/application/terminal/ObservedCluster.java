@@ -17,13 +17,13 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
 import java.util.SequencedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +42,7 @@ final class ObservedCluster {
   private final Environment environment;
   private final ClusterPicture picture = new ClusterPicture();
   private final SequencedMap<CommandId, Completion> completions = new LinkedHashMap<>();
+  private List<CommandId> waiting = List.of();
   private long changes;
 
   private record Completion(long sequence, Outcome outcome) {}
@@ -60,6 +61,8 @@ final class ObservedCluster {
         if (completions.size() > MAX_COMPLETIONS) {
           completions.pollFirstEntry();
         }
+      } else if (record.fact() instanceof Fact.ClusterAtRest rest) {
+        waiting = rest.waiting();
       } else if (record.fact() instanceof Fact.CommandRequested request
           && LoggedCommand.isMutating(request.command())) {
         changes++;
@@ -76,14 +79,15 @@ final class ObservedCluster {
   void awaitStart() {
     store.await(
         state ->
-            state.phase() != ConsoleState.Phase.BLANK
-                && state.phase() != ConsoleState.Phase.STARTING,
+            state.clock().isPaused()
+                || (state.phase() != ConsoleState.Phase.BLANK
+                    && state.phase() != ConsoleState.Phase.STARTING),
         START_LIMIT);
   }
 
   /** Waits for a leader if a role needs one, as a scenario does. */
   StepOrder resolve(StepAction action) {
-    progress.awaitQuietly(() -> isReady(action), FACT_LIMIT);
+    progress.awaitQuietly(() -> isReady(action) || state().clock().isPaused(), FACT_LIMIT);
     synchronized (this) {
       return StepOrder.of(action, resolver()::resolve);
     }
@@ -101,19 +105,28 @@ final class ObservedCluster {
 
   /** Returns when the state includes the outcomes, so that the next request sees their effects. */
   List<Outcome> awaitOutcomes(List<Submission> submissions) {
-    Outcome late = new Outcome.Info(Explanation.NO_ANSWER_IN_SECONDS.of(OUTCOME_SECONDS));
-    CompletableFuture<Outcome> timeout =
-        environment.completeOnTimeout(
-            new CompletableFuture<>(), late, Duration.ofSeconds(OUTCOME_SECONDS));
-    List<Outcome> outcomes = new ArrayList<>();
-    for (Submission each : submissions) {
-      Outcome outcome =
-          environment.join(each.outcome().toCompletableFuture().applyToEither(timeout, it -> it));
-      outcomes.add(
-          outcome.equals(late) || isHeldBack(outcome) ? outcome : awaitFact(each.id(), outcome));
+    long deadline = environment.nanoTime() + TimeUnit.SECONDS.toNanos(OUTCOME_SECONDS);
+    return submissions.stream().map(each -> awaitOutcome(each, deadline)).toList();
+  }
+
+  private Outcome awaitOutcome(Submission submitted, long deadlineNanos) {
+    CompletableFuture<Outcome> result = submitted.outcome().toCompletableFuture();
+    result.whenComplete((_, _) -> progress.signal());
+    progress.awaitQuietly(
+        () -> result.isDone() || isWaiting(submitted.id()),
+        Duration.ofNanos(deadlineNanos - environment.nanoTime()));
+    if (!result.isDone()) {
+      return new Outcome.Info(
+          isWaiting(submitted.id())
+              ? Explanation.WAITS_FOR_CLOCK.of()
+              : Explanation.NO_ANSWER_IN_SECONDS.of(OUTCOME_SECONDS));
     }
-    timeout.cancel(false);
-    return outcomes;
+    Outcome outcome = environment.join(result);
+    return isHeldBack(outcome) ? outcome : awaitFact(submitted.id(), outcome);
+  }
+
+  private synchronized boolean isWaiting(CommandId id) {
+    return waiting.contains(id);
   }
 
   /** An exercise refuses these before they reach the cluster, so no fact follows. */

@@ -1,6 +1,8 @@
 package io.lifeboat.console.application.terminal;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.ReadAnswer;
@@ -11,6 +13,7 @@ import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.StaleAnswer;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.terminal.TerminalReply.Result;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReplicasMsg;
@@ -77,6 +80,10 @@ record OutcomeFormatter(ConsoleState state, Messages messages) {
     Object detail = Phrases.toText(outcome.explanation());
     boolean hasDetail = !outcome.explanation().isEmpty();
     return switch (outcome) {
+      case Outcome.Ok _ when command instanceof ClockCommand.Step ->
+          TerminalReply.done(messages.get(ClockMsg.SENTENCE, detail));
+      case Outcome.Info info when info.explanation().is(Explanation.WAITS_FOR_CLOCK) ->
+          TerminalReply.of(Result.NOT_KNOWN, messages.get(ClockMsg.WAITS_IN_TERMINAL, name));
       case Outcome.Ok _ ->
           TerminalReply.done(
               hasDetail

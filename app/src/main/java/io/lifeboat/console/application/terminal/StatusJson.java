@@ -29,7 +29,9 @@ final class StatusJson {
             .put("sentence", messages.format(Headline.of(state).sentence()))
             .put("engine", kebabCase(engine))
             .put("process", ProcessHandle.current().pid())
-            .put("service", kebabCase(state.service().status()));
+            .put("service", kebabCase(state.service().status()))
+            .put("paused", state.clock().isPaused())
+            .put("speedPercent", state.clock().percent());
     NodeId leader = state.service().leader();
     root.put("leader", leader == null ? null : leader.value()).put("term", state.service().term());
     ArrayNode nodes = root.putArray("nodes");

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.healing.PlanStep;
 import io.lifeboat.console.application.healing.RecoveryPlan;
+import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.ExternalState;
@@ -14,6 +15,7 @@ import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.NodeFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Messages;
@@ -36,6 +38,13 @@ final class StatusTable {
   static String format(ConsoleState state, Messages messages) {
     List<String> lines =
         new ArrayList<>(List.of(messages.format(Headline.of(state).sentence()), ""));
+    ClockState clock = state.clock();
+    if (clock.isPaused()) {
+      lines.addFirst(messages.get(ClockMsg.STATUS_PAUSED));
+    } else if (clock.isSlowed()) {
+      lines.addFirst(
+          messages.get(ClockMsg.STATUS_SLOWED, Text.of(ClockMsg.SPEED_PERCENT, clock.percent())));
+    }
     ExternalState external = state.run().deployment().external();
     List<List<String>> rows = new ArrayList<>();
     rows.add(

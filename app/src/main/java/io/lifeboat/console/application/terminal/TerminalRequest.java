@@ -20,6 +20,8 @@ public record TerminalRequest(Kind kind, Language language, Path directory, List
     PREVIEW,
     STEP,
     CONFIRMED_STEP,
+    /** A step of {@code put} or {@code get}, which does not wait for a paused clock. */
+    CLIENT_REQUEST,
     ENGINE,
     TASK,
     POLICY

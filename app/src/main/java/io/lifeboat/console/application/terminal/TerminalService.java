@@ -18,6 +18,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.terminal.TerminalReply.Result;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ShellMsg;
@@ -91,6 +92,10 @@ public final class TerminalService {
       case STATUS_AS_JSON ->
           TerminalReply.done(StatusJson.format(observed.state(), engine, messages));
       case PREVIEW, STEP, CONFIRMED_STEP -> answerStep(request, messages);
+      case CLIENT_REQUEST ->
+          observed.state().clock().isPaused() && restriction.get() != Restriction.ON_HOLD
+              ? TerminalReply.of(Result.REFUSED, messages.get(ClockMsg.REFUSED_IN_PAUSE))
+              : answerStep(request, messages);
       case POLICY ->
           Optional.ofNullable(observed.state().degradation().policy().source())
               .map(policy -> TerminalReply.done(policy.text().stripTrailing()))

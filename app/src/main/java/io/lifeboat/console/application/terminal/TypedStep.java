@@ -215,7 +215,7 @@ public final class TypedStep {
             .mapToInt(node -> node.node().number())
             .max()
             .orElse(ClusterConfig.MAX_SIZE);
-    StepKinds.Context context = new StepKinds.Context(size, MAX_DURATION_MS, state.workload());
+    StepKinds.Context context = StepKinds.Context.byHand(size, MAX_DURATION_MS, state.workload());
     for (int number = 1; number <= size; number++) {
       NodeId node = NodeId.of(number);
       if (!state.members().all().contains(node)) {

@@ -103,7 +103,7 @@ public final class LiveCommands {
     protected int run() throws UserErrorException {
       return send(
           context,
-          Kind.STEP,
+          Kind.CLIENT_REQUEST,
           List.of("client-write", "key=" + key, "value=" + value, priority.name()));
     }
   }
@@ -129,7 +129,7 @@ public final class LiveCommands {
     protected int run() throws UserErrorException {
       return send(
           context,
-          Kind.STEP,
+          Kind.CLIENT_REQUEST,
           from == null
               ? List.of("client-read", "key=" + key, priority.name())
               : List.of("local-read", "key=" + key, "node=" + from));

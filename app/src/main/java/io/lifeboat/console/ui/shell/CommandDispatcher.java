@@ -1,7 +1,9 @@
 package io.lifeboat.console.ui.shell;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ReplayMsg;
@@ -11,6 +13,7 @@ import io.lifeboat.console.application.training.speaker.NextClick;
 import io.lifeboat.console.ui.dock.Dock;
 import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.action.ClockControls;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.i18n.AlarmBoardMsg;
@@ -123,6 +126,7 @@ final class CommandDispatcher {
   boolean offers(ShellCommand command) {
     return switch (command) {
       case TOUR -> role.canRunDemos();
+      case STEP -> role.canInjectFaults();
       case SPEAKER_VIEW, SWAP_SCREENS -> speaker != null;
       default -> true;
     };
@@ -130,11 +134,12 @@ final class CommandDispatcher {
 
   void run(ShellCommand command) {
     switch (command) {
-      case FREEZE -> {
-        if (!stage.presentation.togglePause()) {
-          parts.replay.togglePause();
-        }
+      case PAUSE -> togglePause();
+      case STEP -> {
+        stage.presentation.returnToLive();
+        context.actions().submit(new ClockCommand.Step(null));
       }
+      case LOOK_BACK -> parts.replay.togglePause();
       case NEXT -> step(1);
       case PREVIOUS -> step(-1);
       case WRITE -> {
@@ -184,6 +189,20 @@ final class CommandDispatcher {
       case RECORDINGS -> openRecordings();
       case TOGGLE_SIDE -> parts.panels.workspace().toggleSide();
       case TOGGLE_BOTTOM -> parts.panels.workspace().toggleDock();
+    }
+  }
+
+  /** Where the cluster cannot be paused, or not by this user, only the display freezes. */
+  private void togglePause() {
+    ConsoleState state = context.display().latest();
+    Command toggle = ClockControls.toggle(state);
+    if (stage.presentation.togglePause()) {
+      return;
+    } else if (context.display().frozenProperty().get()
+        || !context.actions().isPossible(toggle, state)) {
+      parts.replay.togglePause();
+    } else {
+      context.actions().submit(toggle);
     }
   }
 

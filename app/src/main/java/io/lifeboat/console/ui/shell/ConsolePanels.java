@@ -9,6 +9,7 @@ import io.lifeboat.console.ui.dock.Dock;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Deck;
+import io.lifeboat.console.ui.kit.keys.ShellCommand;
 import io.lifeboat.console.ui.kit.panel.Page;
 import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import io.lifeboat.console.ui.pages.cluster.ClusterPage;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,13 +50,13 @@ final class ConsolePanels {
   /**
    * What the panels ask of the window around them.
    *
-   * @param replaySlowly replays the last election
+   * @param run runs a command of the window
    */
   record Handlers(
       AlarmActions alarms,
       HealingController healing,
       ProcessesOffer processes,
-      Runnable replaySlowly,
+      Consumer<ShellCommand> run,
       BooleanSupplier canReplay) {}
 
   ConsolePanels(
@@ -71,7 +73,7 @@ final class ConsolePanels {
             context,
             ring,
             new ClusterPage.Handlers(
-                side::showForm, side::showLedger, handlers.replaySlowly, handlers.canReplay));
+                side::showForm, side::showLedger, handlers.run, handlers.canReplay));
     if (!role.canInjectFaults()) {
       cluster.hideStrip();
     }

@@ -22,6 +22,7 @@ import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.action.Actions.Refusal;
+import io.lifeboat.console.ui.kit.action.ClockControls;
 import io.lifeboat.console.ui.kit.context.Navigator;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Confirmation;
@@ -150,11 +151,7 @@ public final class ConsoleWindow implements Navigator {
             setup,
             services,
             new ConsolePanels.Handlers(
-                alarms,
-                healing,
-                processesOffer(),
-                () -> run(ShellCommand.REPLAY_SLOWLY),
-                this::canReplay));
+                alarms, healing, processesOffer(), this::run, this::canReplay));
     rail = new NavigationRail(panels.centre(), i18n, this::run);
     rail.show(panels.pagesInUse(display.shown()));
     body =
@@ -164,7 +161,14 @@ public final class ConsoleWindow implements Navigator {
             display,
             appearance);
     RoleMarks.apply(role, status, rail, body, isSimulated, i18n);
-    presentation = new Presentation(context, root, body, cluster.recentFacts(), this::showMessage);
+    presentation =
+        new Presentation(
+            context,
+            root,
+            body,
+            cluster.recentFacts(),
+            new ClockControls("stage-clock", context, this::run),
+            this::showMessage);
     ShowMeOffer showMe =
         new ShowMeOffer(
             i18n,
@@ -607,7 +611,8 @@ public final class ConsoleWindow implements Navigator {
   /** Opens the panel that a tour step describes. */
   private void openForTour(Tour current) {
     switch (current.step()) {
-      case DAMAGE, REPAIR, KILL, ELECTED, REPLAY, VOTES, OVERLOAD -> open(ClusterPage.ID);
+      case DAMAGE, REPAIR, PAUSE, KILL, STEP, RESUME, ELECTED, REPLAY, VOTES, OVERLOAD ->
+          open(ClusterPage.ID);
       case RESTART -> {
         presentation.returnToLive();
         open(ClusterPage.ID);

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * FrameRatePolicy} decides when the rest is drawn.
  */
 final class FrameLoop {
+  /** Even an idle cluster reports something this often. */
+  private static final long FACT_GAP_MICROS = 100_000;
+
   private final Supplier<ConsoleState> states;
   private final Display display;
   private final ConsolePanels panels;
@@ -30,6 +33,7 @@ final class FrameLoop {
   private final FrameClock clock = new FrameClock(this::onFrame);
   private final FrameRatePolicy frameRate = new FrameRatePolicy();
   private long lastFrame;
+  private long takenNanos;
   private @Nullable ConsoleState taken;
 
   /**
@@ -85,6 +89,7 @@ final class FrameLoop {
     double seconds = lastFrame == 0 ? 0 : Math.min(0.1, (now - lastFrame) / 1e9);
     lastFrame = now;
     updateState(states.get());
+    interpolate(now);
     healing.advance(now);
     if (!isSeen.getAsBoolean()) {
       clock.setAnimating(false);
@@ -101,7 +106,8 @@ final class FrameLoop {
       frameRate.recordInput(now);
     }
     boolean watched = plays || display.presentingProperty().get();
-    double speed = replay.playbackSpeed() * presentation.playbackSpeed();
+    double speed =
+        replay.playbackSpeed() * presentation.playbackSpeed() * (plays ? 1 : shown.clock().pace());
     boolean moves =
         ring
             && panels
@@ -117,6 +123,15 @@ final class FrameLoop {
     }
   }
 
+  /** In slow motion, facts are seconds apart, and timers would jump from one to the next. */
+  private void interpolate(long now) {
+    ConsoleState latest = taken;
+    if (latest != null && latest.clock().isSlowed() && !latest.clock().isPaused()) {
+      double micros = (now - takenNanos) / 1e3 * latest.clock().pace();
+      display.update(latest.at(latest.nowMicros() + Math.clamp((long) micros, 0, FACT_GAP_MICROS)));
+    }
+  }
+
   /** Draws the latest state without waiting for the next frame. */
   void drawNow() {
     frameRate.recordFullRedraw();
@@ -129,6 +144,7 @@ final class FrameLoop {
   private void updateState(ConsoleState latest) {
     if (latest != taken) {
       taken = latest;
+      takenNanos = System.nanoTime();
       display.update(latest);
     }
   }

@@ -38,7 +38,7 @@ final class FrameRatePolicy {
     long events = state.droppedEventCount() + state.events().size();
     boolean leaderless = !state.service().leaderReady() && !state.nodes().isEmpty();
     boolean over = state.phase() == ConsoleState.Phase.STOPPED;
-    if (events != eventsSeen || (leaderless && !over)) {
+    if (events != eventsSeen || (leaderless && !over && !state.clock().isPaused())) {
       eventsSeen = events;
       eventfulUntil = now + EVENT_NANOS;
     }

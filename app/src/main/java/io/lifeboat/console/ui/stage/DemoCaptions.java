@@ -1,5 +1,8 @@
 package io.lifeboat.console.ui.stage;
 
+import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.state.ClockState;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoPresenter;
@@ -13,7 +16,7 @@ final class DemoCaptions {
   private DemoCaptions() {}
 
   /** The place in the demonstration, and whether the picture is a replay. */
-  static String statusLine(Talk talk, I18n i18n) {
+  static String statusLine(Talk talk, ClockState clock, I18n i18n) {
     if (talk.phase() != Talk.Phase.SCRIPT) {
       return "";
     }
@@ -28,11 +31,20 @@ final class DemoCaptions {
             demo.parts().size());
     return place
         + (talk.hasJustChangedCluster() ? i18n.text(PresentMsg.DEMO_NEW_CLUSTER) : "")
+        + describePause(clock, i18n)
         + describePlayback(run, pictures, i18n)
         + (run.isPaused() && demo.isAuto() ? i18n.text(PresentMsg.DEMO_PAUSED) : "")
         + (run.number() == 1 && demo.mode() != Demo.Mode.SHOW_ME
             ? i18n.text(demo.isAuto() ? PresentMsg.DEMO_KEYS_AUTO : PresentMsg.DEMO_KEYS)
             : "");
+  }
+
+  private static String describePause(ClockState clock, I18n i18n) {
+    Phrase step = clock.step();
+    if (step != null) {
+      return i18n.text(ClockMsg.IN_TALK, ClockState.describeStep(step));
+    }
+    return clock.isPaused() ? i18n.text(ClockMsg.IN_TALK_PLAIN) : "";
   }
 
   private static String describePlayback(DemoRun run, DemoPresenter pictures, I18n i18n) {

@@ -11,7 +11,9 @@ import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.ui.kit.action.Actions;
+import io.lifeboat.console.ui.kit.action.ClockControls;
 import io.lifeboat.console.ui.kit.context.ViewContext;
+import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.display.Clock;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
@@ -39,6 +41,7 @@ public final class Presentation {
   private final Actions actions;
   private final Consumer<String> showMessage;
   private final CaptionBar caption;
+  private final ClockControls clock;
   private final CaptionNavigator events = new CaptionNavigator();
   private final StagePictures pictures;
   private final TitleCard title;
@@ -61,6 +64,7 @@ public final class Presentation {
       Node root,
       PresentationHost host,
       RecentFacts facts,
+      ClockControls clock,
       Consumer<String> showMessage) {
     this.display = context.display();
     this.i18n = context.i18n();
@@ -71,6 +75,9 @@ public final class Presentation {
     this.showMessage = showMessage;
     pictures = new StagePictures(context, host);
     caption = new CaptionBar(i18n);
+    this.clock = clock;
+    clock.refuseFocus();
+    caption.getChildren().add(clock);
     title = new TitleCard(i18n);
     card = new ClosingCard(i18n);
     showMe =
@@ -298,6 +305,8 @@ public final class Presentation {
     }
     Talk scripted = isScripted() ? talk : null;
     pictures.setInteractive(scripted == null);
+    Labels.setShown(clock, scripted == null && !actions.isRecording());
+    clock.show();
     pictures.show(shown, talk().flatMap(Talk::earlierFigures).orElse(null));
     caption.showFigure(
         scripted == null
@@ -315,7 +324,9 @@ public final class Presentation {
           scripted.phase() == Talk.Phase.SCRIPT
               ? scripted.presenter().caption(i18n.language())
               : "",
-          display.frozenProperty().get() ? statusLine() : DemoCaptions.statusLine(scripted, i18n));
+          display.frozenProperty().get()
+              ? statusLine()
+              : DemoCaptions.statusLine(scripted, shown.clock(), i18n));
     } else if (asksAudience) {
       caption.show(i18n.text(PresentMsg.AUDIENCE_ASKS), i18n.text(PresentMsg.AUDIENCE_HOW));
     } else if (held != null) {

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
@@ -449,7 +450,11 @@ class CommandPreviewTest {
             new LogbookCommand.FinalScore(67, 70, true),
             new LogbookCommand.Hold(true),
             new LogbookCommand.Attend("Ada", true),
-            new LogbookCommand.Housekeeping(true))
+            new LogbookCommand.Housekeeping(true),
+            new ClockCommand.Pause(),
+            new ClockCommand.Step(null),
+            new ClockCommand.SetSpeed(25),
+            new ClockCommand.Resume())
         .map(said -> of("n1 leads 3, said and written", Facts.healthy(3), said))
         .toList();
   }

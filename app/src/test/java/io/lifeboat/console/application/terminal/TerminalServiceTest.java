@@ -97,6 +97,28 @@ class TerminalServiceTest {
         .until(() -> ask(Kind.STEP, "client-write k " + value).result() == Result.DONE);
   }
 
+  @Test
+  void pausesAndFollowsWriteButRefusesClients() {
+    start(new EmbeddedCluster(CONFIG));
+    awaitWrite("1");
+
+    expect(Result.DONE, Kind.STEP, "pause-clock");
+    assertThat(status()).startsWith("The cluster is paused.");
+    assertThat(expect(Result.REFUSED, Kind.CLIENT_REQUEST, "client-read k")).contains("paused");
+    assertThat(expect(Result.NOT_KNOWN, Kind.STEP, "client-write k 2")).contains("waits for");
+    assertThat(expect(Result.DONE, Kind.STEP, "step-clock")).contains("has stored the write");
+    assertThat(expect(Result.DONE, Kind.STEP, "step-clock write-safe")).contains("2 of 3");
+    expect(Result.DONE, Kind.STEP, "kill leader");
+    expect(Result.REFUSED, Kind.STEP, "kill leader");
+    expect(Result.MISTAKE, Kind.STEP, "set-speed percent=0");
+    expect(Result.DONE, Kind.STEP, "set-speed percent=25");
+    expect(Result.DONE, Kind.STEP, "resume-clock");
+
+    assertThat(status()).startsWith("The cluster runs at 25 %");
+    expect(Result.DONE, Kind.STEP, "set-speed 100");
+    assertThat(expect(Result.VALUE, Kind.CLIENT_REQUEST, "client-read k")).isEqualTo("2");
+  }
+
   @ParameterizedTest
   @EnumSource(EngineKind.class)
   void writesReadsAndShowsEachChangeAtOnce(EngineKind engine) {

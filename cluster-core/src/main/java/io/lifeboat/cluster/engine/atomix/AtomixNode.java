@@ -304,6 +304,12 @@ final class AtomixNode
   }
 
   @Override
+  public CompletableFuture<Long> findCommand(byte[] argument, long fromIndex) {
+    return thread.getWithTimeout(
+        READ_LIMIT, () -> context.getLog().findCommand(argument, fromIndex));
+  }
+
+  @Override
   public CompletableFuture<Compaction.Need> compactionNeed() {
     return thread.getWithTimeout(READ_LIMIT, () -> components.compactor.compactionNeed());
   }

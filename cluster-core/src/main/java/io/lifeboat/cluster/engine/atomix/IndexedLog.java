@@ -3,6 +3,7 @@ package io.lifeboat.cluster.engine.atomix;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
 import io.atomix.protocols.raft.storage.log.RaftLogWriter;
+import io.atomix.protocols.raft.storage.log.entry.OperationEntry;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.storage.journal.Indexed;
 import io.atomix.storage.journal.JournalReader;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -219,6 +221,23 @@ final class IndexedLog extends RaftLog {
   long termAt(long index) {
     Indexed<RaftLogEntry> entry = entry(index);
     return entry == null ? 0 : entry.entry().term();
+  }
+
+  /** The first index from this one on with a command that has this argument, or 0. */
+  long findCommand(byte[] argument, long fromIndex) {
+    if (fromIndex > writer.getLastIndex()) {
+      return 0;
+    }
+    try (RaftLogReader reader = openReader(Math.max(fromIndex, firstIndex()))) {
+      while (reader.hasNext()) {
+        Indexed<RaftLogEntry> read = reader.next();
+        if (read.entry() instanceof OperationEntry command
+            && Arrays.equals(command.operation().value(), argument)) {
+          return read.index();
+        }
+      }
+    }
+    return 0;
   }
 
   private @Nullable Indexed<RaftLogEntry> entry(long index) {

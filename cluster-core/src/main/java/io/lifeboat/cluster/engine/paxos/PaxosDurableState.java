@@ -2,6 +2,7 @@ package io.lifeboat.cluster.engine.paxos;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,17 @@ final class PaxosDurableState {
     DiskRecord.Checkpoint taken = checkpoint;
     checkpoint = null;
     return taken;
+  }
+
+  /** The first slot from this one on whose decree, or else vote, has this argument; or 0. */
+  long findCommand(Bytes argument, long fromSlot) {
+    NavigableMap<Long, Decree> decrees = new TreeMap<>(known.tailMap(fromSlot, true));
+    votes.tailMap(fromSlot, true).forEach((slot, vote) -> decrees.putIfAbsent(slot, vote.decree()));
+    return decrees.entrySet().stream()
+        .filter(each -> each.getValue().argument().equals(argument))
+        .mapToLong(Map.Entry::getKey)
+        .findFirst()
+        .orElse(0);
   }
 
   /** Forgets decrees that only nodes far behind could ask for. */

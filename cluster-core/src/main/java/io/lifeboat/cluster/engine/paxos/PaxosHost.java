@@ -476,6 +476,12 @@ final class PaxosHost implements StateCopyingNodeProcess, LocalNodeProcess {
   }
 
   @Override
+  public CompletableFuture<Long> findCommand(byte[] argument, long fromIndex) {
+    return request(
+        answer -> answer.complete(node.memory().findCommand(Bytes.of(argument), fromIndex)));
+  }
+
+  @Override
   public boolean hasKnownLeader() {
     return lastReport().leader() != null;
   }

@@ -41,6 +41,15 @@ final class PaxosMessageClassifier implements MessageClassifier {
     return new Classification(kindOf(message), ballot == null ? null : ballot.number());
   }
 
+  @Override
+  public boolean isResponse(String type, byte[] payload) {
+    return type.equals(MESSAGE)
+        && switch (PaxosCodec.readMessage(payload)) {
+          case PaxosMessage.Consent _, PaxosMessage.Promise _, PaxosMessage.Accepted _ -> true;
+          default -> false;
+        };
+  }
+
   static MessageKind kindOf(PaxosMessage message) {
     return switch (message) {
       case PaxosMessage.Inquiry _, PaxosMessage.Consent _ -> MessageKind.POLL;

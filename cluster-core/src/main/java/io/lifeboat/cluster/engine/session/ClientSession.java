@@ -84,8 +84,12 @@ final class ClientSession {
     send();
   }
 
+  @SuppressWarnings("ReferenceEquality") // an equal write may come later
   void onLeaderChanged() {
-    if (request != null) {
+    if (request != null && request.operation == pool.unrepeated && request.mayHaveArrived()) {
+      request.complete(new OperationResult.NotKnown(Explanation.WRITE_NOT_REPEATED.of()));
+      giveUp();
+    } else if (request != null) {
       unanswered = 0;
       send();
     }

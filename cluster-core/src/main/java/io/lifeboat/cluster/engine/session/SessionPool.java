@@ -74,6 +74,8 @@ public final class SessionPool implements EngineClient {
   @Nullable Long readyNanos;
 
   @Nullable Long acknowledgedNanos;
+  volatile @Nullable Operation unrepeated;
+
   private long awakeMs;
   private long unconfirmedBytes;
   private boolean closed;
@@ -165,6 +167,11 @@ public final class SessionPool implements EngineClient {
         leader = null;
       }
     });
+  }
+
+  @Override
+  public void doNotRepeat(Operation write) {
+    unrepeated = write;
   }
 
   @Override

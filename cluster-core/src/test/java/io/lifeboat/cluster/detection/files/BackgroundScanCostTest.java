@@ -36,7 +36,7 @@ class BackgroundScanCostTest {
     AtomicLong acknowledged = new AtomicLong();
     AtomicLong compared = new AtomicLong();
     AtomicLong scanned = new AtomicLong();
-    try (EmbeddedCluster cluster = new EmbeddedCluster(config)) {
+    try (EmbeddedCluster cluster = EmbeddedCluster.forBenchmark(config)) {
       cluster.subscribe(record -> {
         switch (record.fact()) {
           case Fact.ClientTally tally -> acknowledged.set(tally.acknowledged());

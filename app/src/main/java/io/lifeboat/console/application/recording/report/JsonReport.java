@@ -55,6 +55,9 @@ final class JsonReport {
     if (report.last().run().simulated()) {
       tree.put("time", "simulated");
     }
+    if (report.last().clock().waitedMs() > 0) {
+      tree.put("clockWaitedMs", report.last().clock().waitedMs());
+    }
     tree.put("facts", report.completeness().facts());
     tree.put("factsMissing", report.completeness().missing());
     tree.put("end", kebabCase(report.completeness().end()));

@@ -20,6 +20,7 @@ import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.state.narration.OutcomeRemark;
 import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.KeysByName;
@@ -96,6 +97,9 @@ record ReportFormatter(Messages messages) {
             faults));
     if (report.last().run().simulated()) {
       said.add(get(ReportMsg.SUMMARY_SIMULATED));
+    }
+    if (report.last().clock().waitedMs() > 0) {
+      said.add(get(ClockMsg.WAITED, Duration.ofMillis(report.last().clock().waitedMs())));
     }
     List<Failover> failovers = report.failovers();
     if (failovers.isEmpty()) {

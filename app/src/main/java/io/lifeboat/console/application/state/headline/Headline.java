@@ -7,6 +7,8 @@ import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.quorum.InjectedDamage;
+import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.state.ClusterEvent;
 import io.lifeboat.console.application.state.ClusterEvent.Category;
 import io.lifeboat.console.application.state.ClusterEvent.Severity;
@@ -117,6 +119,7 @@ public record Headline(
     return state
         .visibleAlarms()
         .banner()
+        .filter(_ -> state.clock().step() == null)
         .filter(alarm -> alarm.clearedMicros() == null && !alarm.clearing() && yieldsTo(alarm))
         .map(alarm -> Text.of(HeadlineMsg.PROBLEM, alarm.title()))
         .map(title -> new Headline(title, atMicros, true, suspect, null, clients, null))
@@ -143,6 +146,11 @@ public record Headline(
     }
     if (state.phase() == Phase.STOPPED) {
       return new Headline(Text.of(FactsMsg.CLUSTER_STOPPED), null, false, null);
+    }
+    Phrase step = state.clock().step();
+    if (step != null) {
+      boolean isLeaderless = !state.service().leaderReady();
+      return new Headline(ClockState.describeStep(step), state.nowMicros(), isLeaderless, null);
     }
     Headline now = state.ledger().symptomsOnly() ? ofSymptoms(state) : ofPresent(state);
     ServiceState service = state.service();

@@ -79,6 +79,8 @@ public final class Narrator {
           Fact.OutputSampled _,
           Fact.SnapshotsChecked _,
           Fact.MachineBusy _,
+          Fact.ClusterAtRest _,
+          Fact.WriteFollowed _,
           Fact.OperationHistory _,
           Fact.OperationsJudged _ ->
           null;
@@ -86,6 +88,8 @@ public final class Narrator {
       case Fact.ClusterStopped _ -> ProcessEvents.stopped();
       case Fact.FactsDropped f -> ProcessEvents.factsDropped(f.count());
       case Fact.MachinePaused f -> ProcessEvents.paused(f);
+      case Fact.ClockChanged f -> ClockEvents.changed(f);
+      case Fact.ClockStepped f -> ClockEvents.stepped(f);
       case Fact.NodeStarting f -> ProcessEvents.nodeStarting(context, f.node());
       case Fact.NodeStarted f -> ProcessEvents.nodeStarted(context, f);
       case Fact.NodeStartRefused f -> ProcessEvents.startRefused(context, f);

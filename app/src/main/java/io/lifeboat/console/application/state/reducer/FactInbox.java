@@ -99,6 +99,7 @@ final class FactInbox {
           Fact.ClientTally _,
           Fact.WritesCounted _,
           Fact.QuotaUsed _,
+          Fact.ClockWaited _,
           Fact.BackupsCounted _,
           Fact.BackupsListed _,
           Fact.HealthMeasured _,

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.state.reducer;
 
 import com.google.common.collect.ImmutableSet;
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
@@ -64,6 +65,12 @@ record FactRouter(StateBuilder builder) {
       case Fact.ClusterStopped _ -> NodeLifecycleReducer.onClusterStopped(builder);
       case Fact.FactsDropped _ -> builder.addMark(TimelineMark.Kind.FACTS_MISSING, null);
       case Fact.MachinePaused f -> onMachinePaused(f);
+      case Fact.ClockChanged _,
+          Fact.ClockStepped _,
+          Fact.ClusterAtRest _,
+          Fact.WriteFollowed _,
+          Fact.ClockWaited _ ->
+          updateClock(record.fact());
       case Fact.NodeStarting f -> NodeLifecycleReducer.onNodeStarting(builder, f.node());
       case Fact.NodeStarted f -> NodeLifecycleReducer.onNodeStarted(builder, f);
       case Fact.NodeStartRefused f ->
@@ -256,11 +263,16 @@ record FactRouter(StateBuilder builder) {
         RequestOutcomes.explain(asked, f.outcome(), builder.cluster.topology(), builder.ledger));
   }
 
+  private void updateClock(Fact fact) {
+    builder.run = builder.run.with(builder.run.clock().next(fact, builder.at));
+  }
+
   private void onCommandRequested(Fact.CommandRequested f) {
+    updateClock(f);
     builder.commands =
         builder.commands.plus(
             new LoggedCommand(f.id(), f.command(), builder.at, builder.at, null, f.actor()));
-    if (!(f.command() instanceof LogbookCommand)) {
+    if (!(f.command() instanceof LogbookCommand || f.command() instanceof ClockCommand)) {
       builder.addMark(TimelineMark.Kind.COMMAND, null);
     } else if (f.command() instanceof LogbookCommand.WriteNote) {
       builder.addMark(TimelineMark.Kind.NOTE, null);

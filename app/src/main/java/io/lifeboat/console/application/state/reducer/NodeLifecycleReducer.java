@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.state.ConsoleState.Phase;
 import io.lifeboat.console.application.state.DeploymentState;
 import io.lifeboat.console.application.state.ElectionsState;
@@ -39,7 +40,8 @@ final class NodeLifecycleReducer {
             false,
             null,
             f.engine(),
-            DeploymentState.NONE);
+            DeploymentState.NONE,
+            ClockState.RUNNING);
     builder.nodes.reset(f.nodes());
   }
 

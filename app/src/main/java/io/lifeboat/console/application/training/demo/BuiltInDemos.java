@@ -11,6 +11,7 @@ public final class BuiltInDemos {
       List.of(
           "three-mechanisms",
           "a-leader-dies",
+          "step-by-step",
           "a-network-breaks",
           "doing-less-on-purpose",
           "retry-storm",

@@ -1,6 +1,8 @@
 package io.lifeboat.console.application.training.demo;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand.ClientWrite;
@@ -12,6 +14,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.cluster.scenario.StepRunner;
@@ -21,6 +24,7 @@ import io.lifeboat.console.application.command.Availability;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.Phrases;
@@ -65,9 +69,21 @@ final class DemoActions implements StepRunner.Script {
   /**
    * A command that has not finished yet.
    *
+   * @param earlier the commands of that moment that came before it, since a paused clock stands
    * @param tries how often it was given
    */
-  private record PendingCommand(Step step, Command command, long givenMicros, int tries) {
+  private record PendingCommand(
+      Step step, Command command, long givenMicros, List<CommandId> earlier, int tries) {
+
+    static PendingCommand given(Step step, Command command, ConsoleState state, int tries) {
+      List<CommandId> earlier =
+          state.commands().stream()
+              .filter(each -> each.requestedAtMicros() >= state.nowMicros())
+              .map(LoggedCommand::id)
+              .toList();
+      return new PendingCommand(step, command, state.nowMicros(), earlier, tries);
+    }
+
     /** A busy machine may refuse a write on which the later parts depend. */
     boolean isRepeated() {
       return step.expect() == Step.Expectation.OK && command instanceof ClientWrite;
@@ -75,15 +91,21 @@ final class DemoActions implements StepRunner.Script {
 
     Optional<Outcome> outcome(ConsoleState state) {
       return state.commands().stream()
-          .filter(each ->
-              each.command().equals(RecordedValue.of(command))
-                  && each.requestedAtMicros() >= givenMicros)
+          .filter(this::isLoggedAs)
           .flatMap(each -> Stream.ofNullable(each.outcome()))
           .findFirst();
     }
 
+    private boolean isLoggedAs(LoggedCommand logged) {
+      return logged.command().equals(RecordedValue.of(command))
+          && logged.requestedAtMicros() >= givenMicros
+          && !earlier.contains(logged.id());
+    }
+
+    /** One that waits for the clock must not hold up the step that moves it. */
     boolean hasEnded(ConsoleState state) {
-      return outcome(state).filter(it -> !isRepeated() || it instanceof Outcome.Ok).isPresent();
+      return state.waitingCommands().stream().anyMatch(this::isLoggedAs)
+          || outcome(state).filter(it -> !isRepeated() || it instanceof Outcome.Ok).isPresent();
     }
   }
 
@@ -134,7 +156,7 @@ final class DemoActions implements StepRunner.Script {
       return last;
     }
     due.add(last.command);
-    return new PendingCommand(last.step, last.command, state.nowMicros(), last.tries + 1);
+    return PendingCommand.given(last.step, last.command, state, last.tries + 1);
   }
 
   private void noteOutcome(PendingCommand given) {
@@ -145,6 +167,8 @@ final class DemoActions implements StepRunner.Script {
         && given.tries * REPEAT_MICROS >= PATIENCE_MS * 1_000) {
       obstacle =
           Text.of(CheckMsg.STEP_WAITS, StepText.of(given.step), Phrases.toText(fail.explanation()));
+    } else if (outcome instanceof Outcome.Info missed && given.command instanceof ClockCommand) {
+      fail(given.step, FailReason.WRONG_STATE, Phrases.toText(missed.explanation()));
     } else if (outcome instanceof Outcome.Ok) {
       obstacle = null;
     }
@@ -198,7 +222,7 @@ final class DemoActions implements StepRunner.Script {
     Availability.Refusal refusal = CommandService.checkWithAllRights(command, state).refusal();
     if (refusal == null) {
       due.add(command);
-      pending.add(new PendingCommand(step, command, state.nowMicros(), 1));
+      pending.add(PendingCommand.given(step, command, state, 1));
     } else {
       fail(step, refusal.reason(), refusal.text());
     }
@@ -238,6 +262,9 @@ final class DemoActions implements StepRunner.Script {
         case STOPPED -> feed(executor, new Fact.NodeStopped(node.node()));
         case QUARANTINED -> feed(executor, new Fact.NodeQuarantined(node.node(), Phrase.EMPTY));
         case NEW, STARTING, REMOVED -> {}
+      }
+      if (node.role() == Role.CANDIDATE) {
+        feed(executor, new Fact.RoleChanged(node.node(), Role.CANDIDATE, node.term()));
       }
     }
     for (InjectedFault fault : state.faults()) {

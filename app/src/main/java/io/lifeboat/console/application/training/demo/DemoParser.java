@@ -45,7 +45,7 @@ public final class DemoParser {
 
   private static final Property<Shape.Obj> SAY = BilingualText.property("say", MAX_CAPTION_CHARS);
   private static final String REVERT = CommandKind.REVERT.word();
-  private static final Shape.Tagged STEP = StepKinds.TIMED.without("stage-step", REVERT);
+  private static final Shape.Tagged STEP = StepKinds.BY_HAND.without("stage-step", REVERT);
   private static final Property<Shape.ListOf> STEPS =
       Property.list("do", STEP, 1, MAX_STEPS, FileError.STEPS).optional();
   private static final Property<Shape.Obj> NOTES =
@@ -146,7 +146,7 @@ public final class DemoParser {
   }
 
   private static List<Step> readSteps(ObjectReader part, Property<Shape.ListOf> field, int nodes) {
-    StepKinds.Context context = new StepKinds.Context(nodes, HOUR_MS, WorkloadSettings.DEFAULT);
+    StepKinds.Context context = StepKinds.Context.byHand(nodes, HOUR_MS, WorkloadSettings.DEFAULT);
     List<Step> steps = new ArrayList<>();
     for (Located value : part.list(field)) {
       if (isRevert(value)) {

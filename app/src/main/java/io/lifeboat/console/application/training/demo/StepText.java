@@ -65,6 +65,7 @@ public final class StepText {
           switch (role) {
             case LEADER -> SpeakerMsg.ROLE_LEADER;
             case FOLLOWER -> SpeakerMsg.ROLE_FOLLOWER;
+            case CANDIDATE -> SpeakerMsg.ROLE_CANDIDATE;
             case RANDOM -> SpeakerMsg.ROLE_RANDOM;
             case MINORITY -> SpeakerMsg.ROLE_MINORITY;
             case MAJORITY -> SpeakerMsg.ROLE_MAJORITY;

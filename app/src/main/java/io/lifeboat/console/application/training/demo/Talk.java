@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.demo;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,9 @@ public final class Talk {
 
   /** Whether the cluster behind the closing card is still as the last part left it. */
   private boolean canReopen;
+
+  /** Whether the speaker has paused a running cluster. The script waits, and its click resumes. */
+  private boolean isPausedBySpeaker;
 
   /** What the stage shows. */
   public enum Phase {
@@ -173,6 +178,9 @@ public final class Talk {
     boolean isUnattended = demo.isAuto() && !run.isPaused();
     if (leavingFor != null) {
       return List.of();
+    } else if (isPausedBySpeaker && phase == Phase.SCRIPT) {
+      run.resumeAt(now);
+      return List.of();
     }
     return switch (phase) {
       case TITLE -> isUnattended && inPhaseNanos > TITLE_NANOS ? next() : List.of();
@@ -219,6 +227,18 @@ public final class Talk {
 
   /** The clicker's forward button. Returns the commands to submit. */
   public List<Command> next() {
+    return afterPause(moveOn());
+  }
+
+  private List<Command> afterPause(List<Command> commands) {
+    boolean resumes = isPausedBySpeaker && leavingFor == null;
+    isPausedBySpeaker = false;
+    return resumes
+        ? Stream.concat(Stream.of(new ClockCommand.Resume()), commands.stream()).toList()
+        : commands;
+  }
+
+  private List<Command> moveOn() {
     switch (phase) {
       case TITLE -> enter(Phase.PREPARING);
       case SCRIPT -> {
@@ -235,6 +255,10 @@ public final class Talk {
 
   /** The clicker's back button. Returns the commands to submit. */
   public List<Command> previous() {
+    return afterPause(moveBack());
+  }
+
+  private List<Command> moveBack() {
     if (phase == Phase.IMPROVISING) {
       return returnToScript();
     } else if (phase == Phase.CLOSING && canReopen) {
@@ -269,6 +293,11 @@ public final class Talk {
    * the speaker damages stays until the speaker repairs it.
    */
   public List<Command> onSpeakerCommand(Command command) {
+    boolean pauses = command instanceof ClockCommand.Pause && !state.clock().isPaused();
+    if (pauses || (isPausedBySpeaker && command instanceof ClockCommand.Resume)) {
+      isPausedBySpeaker = pauses; // It changes nothing that a caption relies on.
+      return List.of();
+    }
     if (!improvise() || question == null) {
       return List.of();
     }

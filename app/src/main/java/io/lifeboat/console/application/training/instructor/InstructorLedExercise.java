@@ -5,6 +5,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.Explanation;
@@ -12,6 +13,7 @@ import io.lifeboat.cluster.command.FailReason;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.forwarding.ForwardingCluster;
 import io.lifeboat.console.application.command.OperatorName;
 import io.lifeboat.console.application.training.drill.trainee.TraineeCluster;
@@ -25,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One cluster for an instructor and a team of trainees. The instructor has all facts, and the
  * instructor's commands are recorded as such. Trainees have the facts of an operator, and their
- * commands are recorded with their names. A real cluster cannot be stopped like a simulator, so it
- * keeps running during a hold.
+ * commands are recorded with their names.
  */
 public final class InstructorLedExercise {
   private final Cluster cluster;
@@ -35,11 +36,21 @@ public final class InstructorLedExercise {
   private final Team team;
   private volatile boolean isOnHold;
   private volatile boolean isSavingCheckpoint;
+  private volatile boolean isClusterPaused;
+
+  // As they were when the saving of a checkpoint began
+  private boolean wasOnHold;
+  private boolean wasClusterPaused;
 
   /** Creates an exercise that is not paused. */
   public InstructorLedExercise(Cluster cluster) {
     this.cluster = cluster;
     team = new Team(cluster, this::notifyListeners);
+    cluster.subscribe(record -> {
+      if (record.fact() instanceof Fact.ClockChanged clock) {
+        isClusterPaused = clock.paused();
+      }
+    });
   }
 
   public Team team() {
@@ -115,9 +126,21 @@ public final class InstructorLedExercise {
     return cluster;
   }
 
-  /** While a checkpoint is saved, no node may be started or stopped. */
-  void setSavingCheckpoint(boolean on) {
+  /** While a checkpoint is saved, no node may be started or stopped, and the clock must run. */
+  synchronized void setSavingCheckpoint(boolean on) {
+    if (on == isSavingCheckpoint) {
+      return;
+    }
     isSavingCheckpoint = on;
+    if (on) {
+      wasOnHold = isOnHold;
+      wasClusterPaused = isClusterPaused;
+    }
+    if (!on && wasOnHold != isOnHold) {
+      cluster.submit(new LogbookCommand.Hold(isOnHold), Actor.INSTRUCTOR);
+    } else if (wasClusterPaused) {
+      cluster.submit(on ? new ClockCommand.Resume() : new ClockCommand.Pause(), Actor.INSTRUCTOR);
+    }
     notifyListeners();
   }
 
@@ -135,7 +158,9 @@ public final class InstructorLedExercise {
   public synchronized void setTraineePaused(boolean on) {
     if (isOnHold != on) {
       isOnHold = on;
-      cluster.submit(new LogbookCommand.Hold(on), Actor.INSTRUCTOR);
+      if (!isSavingCheckpoint) {
+        cluster.submit(new LogbookCommand.Hold(on), Actor.INSTRUCTOR);
+      }
       notifyListeners();
     }
   }

@@ -9,6 +9,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.command.OperatorName;
+import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -34,7 +35,10 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
     DAMAGE,
     REPAIR,
     REPAIRED,
+    PAUSE,
     KILL,
+    STEP,
+    RESUME,
     ELECTED,
     REPLAY,
     VOTES,
@@ -90,11 +94,13 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
   public Tour skip(ConsoleState state) {
     return switch (step) {
       case WELCOME -> new Tour(Step.DAMAGE, state.nowMicros(), null);
-      case DAMAGE, REPAIR, REPAIRED -> new Tour(Step.KILL, state.nowMicros(), null);
+      case DAMAGE, REPAIR, REPAIRED ->
+          new Tour(
+              ClockState.isControllable(state) ? Step.PAUSE : Step.KILL, state.nowMicros(), null);
       case ELECTED -> withStep(Step.REPLAY);
       // The killed node must still be started.
-      case REPLAY, VOTES -> withStep(Step.RESTART);
-      case KILL, RESTART -> startDegradation(state);
+      case STEP, RESUME, REPLAY, VOTES -> withStep(Step.RESTART);
+      case PAUSE, KILL, RESTART -> startDegradation(state);
       case POLICY_OFF, OVERLOAD, QUEUED, SWITCHED, SHED, DONE -> withStep(Step.DONE);
     };
   }
@@ -136,7 +142,7 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
                   .isPresent()
               ? this
               : withStep(Step.REPAIRED);
-      case KILL -> failover(state).isPresent() ? withStep(Step.ELECTED) : this;
+      case PAUSE, KILL, STEP, RESUME -> withStep(stepOfFailover(state));
       case REPLAY -> isReplaying ? withStep(Step.VOTES) : this;
       case RESTART ->
           state.nodes().stream().allMatch(ObservedNode::canParticipate) ? skip(state) : this;
@@ -154,6 +160,24 @@ public record Tour(Step step, long sinceMicros, @Nullable Protection found) {
       case SHED -> isOverloaded ? this : withStep(Step.DONE);
       case WELCOME, REPAIRED, ELECTED, VOTES, DONE -> this;
     };
+  }
+
+  /** The user may also kill the leader without a pause, or resume at any time. */
+  private Step stepOfFailover(ConsoleState state) {
+    boolean isPaused = state.clock().isPaused();
+    if (failover(state).isEmpty()) {
+      return isPaused ? Step.KILL : step;
+    } else if (!isPaused) {
+      return Step.ELECTED;
+    }
+    return state.service().leader() != null && state.service().leaderReady()
+        ? Step.RESUME
+        : Step.STEP;
+  }
+
+  /** Whether the tour has asked for a pause, which must not outlast this step. */
+  public boolean hasPaused() {
+    return step == Step.KILL || step == Step.STEP || step == Step.RESUME;
   }
 
   private static boolean isBatchShedByHand(ConsoleState state) {

@@ -29,7 +29,9 @@ final class KeyMap {
   /** The window command bound to a character, if any. */
   static Optional<ShellCommand> command(String character) {
     return switch (character) {
-      case " ", "." -> Optional.of(ShellCommand.FREEZE);
+      case " ", "." -> Optional.of(ShellCommand.PAUSE);
+      case "g", "G" -> Optional.of(ShellCommand.STEP);
+      case "z", "Z" -> Optional.of(ShellCommand.LOOK_BACK);
       case "n", "N" -> Optional.of(ShellCommand.NEXT);
       case "p", "P" -> Optional.of(ShellCommand.PREVIOUS);
       case "a", "A" -> Optional.of(ShellCommand.ACKNOWLEDGE);

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.kit.keys;
 
 import io.lifeboat.console.application.text.Capitalised;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.KeyNames;
 import io.lifeboat.console.application.text.MessageKey;
@@ -13,7 +14,9 @@ import javafx.scene.input.KeyEvent;
 
 /** The window's commands with their names and shortcuts. */
 public enum ShellCommand {
-  FREEZE(UiMsg.CMD_FREEZE, "Space"),
+  PAUSE(UiMsg.CMD_PAUSE, "Space"),
+  STEP(ClockMsg.STEP, "G"),
+  LOOK_BACK(UiMsg.CMD_FREEZE, "Z"),
   NEXT(UiMsg.CMD_NEXT, "N"),
   PREVIOUS(UiMsg.CMD_PREVIOUS, "P"),
   WRITE(UiMsg.CMD_WRITE, "C"),

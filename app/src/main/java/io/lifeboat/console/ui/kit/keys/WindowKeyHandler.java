@@ -46,7 +46,7 @@ public record WindowKeyHandler(
     root.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     root.addEventFilter(KeyEvent.KEY_TYPED, this::onKeyTyped);
     root.addEventFilter(KeyEvent.KEY_RELEASED, this::onKeyReleased);
-    root.addEventHandler(KeyEvent.KEY_PRESSED, this::freezeOnSpace);
+    root.addEventHandler(KeyEvent.KEY_PRESSED, this::pauseOnSpace);
   }
 
   private static Scene sceneOf(KeyEvent e) {
@@ -82,18 +82,18 @@ public record WindowKeyHandler(
     } else if (e.getCode() == KeyCode.ESCAPE) {
       onBack.run();
     } else if (swallowsSpace(scene.getFocusOwner())) {
-      freezeOnSpace(e);
+      pauseOnSpace(e);
     }
   }
 
-  /** Space goes to the focused control first, and freezes the display if that has no use for it. */
-  private void freezeOnSpace(KeyEvent e) {
+  /** Space goes to the focused control first, and pauses if that has no use for it. */
+  private void pauseOnSpace(KeyEvent e) {
     if (e.getCode() == KeyCode.SPACE
         && !isPaletteOpen.getAsBoolean()
         && !isHelpOpen.getAsBoolean()
         && !isTyping(sceneOf(e))
         && !isPressedBySpace(sceneOf(e).getFocusOwner())) {
-      commandRunner.accept(ShellCommand.FREEZE);
+      commandRunner.accept(ShellCommand.PAUSE);
       e.consume();
     }
   }

@@ -1,7 +1,9 @@
 package io.lifeboat.console.ui.pages.cluster;
 
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.GlossaryMsg;
+import io.lifeboat.console.ui.kit.action.ClockControls;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
@@ -12,11 +14,13 @@ import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.PictureMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import io.lifeboat.console.ui.kit.keys.ShellCommand;
 import io.lifeboat.console.ui.kit.panel.Page;
 import io.lifeboat.console.ui.kit.panel.Panel;
 import io.lifeboat.console.ui.side.faults.FaultChips;
 import io.lifeboat.console.ui.side.faults.FaultStrip;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import javafx.geometry.Insets;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
@@ -31,6 +35,7 @@ public final class ClusterPage extends BorderPane {
   public static final String ID = "cluster";
 
   private static final double GAP = 8;
+  private static final double RESERVE = 60;
 
   private final I18n i18n;
   private final RingView picture;
@@ -40,6 +45,11 @@ public final class ClusterPage extends BorderPane {
   private final BooleanSupplier mayReplay;
   private final Hyperlink toReplicas;
   private final Hyperlink toTraffic;
+  private final ClockControls clock;
+  private final ActionButton write;
+  private final WriteCard writeCard;
+  private final HBox upperRow;
+  private final HBox lowerRow;
   private final VBox below;
 
   /**
@@ -47,10 +57,13 @@ public final class ClusterPage extends BorderPane {
    *
    * @param openForm opens the form with all kinds of faults
    * @param openList opens the list of active faults
-   * @param replay replays the last election
+   * @param run runs a command of the window
    */
   public record Handlers(
-      Runnable openForm, Runnable openList, Runnable replay, BooleanSupplier mayReplay) {}
+      Runnable openForm,
+      Runnable openList,
+      Consumer<ShellCommand> run,
+      BooleanSupplier mayReplay) {}
 
   public ClusterPage(ViewContext context, RingView picture, Handlers handlers) {
     this.i18n = context.i18n();
@@ -58,16 +71,21 @@ public final class ClusterPage extends BorderPane {
     mayReplay = handlers.mayReplay;
     strip = new FaultStrip(context, handlers.openForm);
     chips = new FaultChips(context.actions(), i18n, handlers.openList);
-    replay = new ActionButton("replay-slowly", handlers.replay, "small");
+    replay =
+        new ActionButton(
+            "replay-slowly", () -> handlers.run.accept(ShellCommand.REPLAY_SLOWLY), "small");
+    clock = new ClockControls("clock", context, handlers.run);
+    write = new ActionButton("clock-write", () -> handlers.run.accept(ShellCommand.WRITE), "small");
+    write.setMinWidth(USE_PREF_SIZE);
     replay.setMinWidth(USE_PREF_SIZE);
     LockNotice lock = new LockNotice("strip", context);
     HBox.setHgrow(chips, Priority.ALWAYS);
-    strip.managedProperty().bind(strip.visibleProperty());
     toReplicas = link("replicas", PictureMsg.OPEN_REPLICAS, context);
     toTraffic = link("traffic", PictureMsg.OPEN_TRAFFIC, context);
-    below =
-        Boxes.column(
-            "below-picture", new HBox(8, lock, chips, toReplicas, toTraffic, replay), strip);
+    upperRow = new HBox(8, lock, chips, toReplicas, toTraffic, write, replay);
+    lowerRow = Boxes.centredRow(GAP, Boxes.stretched(strip), clock);
+    below = Boxes.column("below-picture", upperRow, lowerRow);
+    upperRow.getStyleClass().add("upper-row");
     below.setId("below-picture");
     below.setMinWidth(0);
     below.visibleProperty().bind(context.display().presentingProperty().not());
@@ -76,6 +94,9 @@ public final class ClusterPage extends BorderPane {
     preview.setManaged(false);
     // It would only repeat the notice, and cover its button.
     preview.opacityProperty().bind(lock.visibleProperty().map(isLocked -> isLocked ? 0 : 1));
+    writeCard = new WriteCard(i18n);
+    setMargin(writeCard, new Insets(GAP, 0, 0, GAP));
+    setLeft(writeCard);
     setCenter(picture);
     setBottom(below);
     getChildren().add(preview);
@@ -109,13 +130,13 @@ public final class ClusterPage extends BorderPane {
     Label preview = strip.preview();
     double width = Math.min(Math.ceil(preview.prefWidth(-1)), getWidth() - 2 * GAP);
     double height = preview.prefHeight(width);
-    double bottom = below.getLayoutY() + strip.getLayoutY() - GAP / 2;
+    double bottom = below.getLayoutY() + lowerRow.getLayoutY() - GAP / 2;
     preview.resizeRelocate(Math.rint((getWidth() - width) / 2), bottom - height, width, height);
   }
 
-  /** Removes the strip, for a user who may not inject faults. */
+  /** Removes the strip and the clock's controls, for a user who may not inject faults. */
   public void hideStrip() {
-    strip.setVisible(false);
+    Labels.setShown(lowerRow, false);
   }
 
   /** Removes the replay, for a window that is a replay already. */
@@ -123,14 +144,30 @@ public final class ClusterPage extends BorderPane {
     replay.setVisible(false);
   }
 
+  /** The clock's controls stand next to the faults, or above them where that would cut a name. */
+  private void placeClock() {
+    double needed = strip.prefWidth(-1) + GAP + clock.prefWidth(-1);
+    boolean isBelow = lowerRow.equals(clock.getParent());
+    // In the upper row they are smaller, so they need a reserve to come back.
+    HBox row = needed + (isBelow ? 0 : RESERVE) <= lowerRow.getWidth() ? lowerRow : upperRow;
+    if (lowerRow.getWidth() > 0 && !row.equals(clock.getParent())) {
+      row.getChildren().add(clock);
+    }
+  }
+
   public void show(ConsoleState state) {
     picture.show(state);
+    writeCard.show(state.clock().writeAt(state.nowMicros()).orElse(null));
     if (!below.isVisible()) {
       return;
     }
-    if (strip.isVisible()) {
+    if (lowerRow.isVisible()) {
       strip.show();
+      clock.show();
+      placeClock();
     }
+    Labels.setShown(write, lowerRow.isVisible() && state.clock().isPaused());
+    write.show(i18n, ClockMsg.WRITE, ClockMsg.WRITE_MEANS, true);
     if (strip.preview().isVisible()) {
       requestLayout();
     }

@@ -37,6 +37,10 @@ final class ElectionLayer extends Group {
 
   private static final long SUMMARY_MICROS = 30_000_000;
   private static final long REMEMBERED_MICROS = 3_000_000;
+
+  /** A pause shows one moment, to which the votes of an earlier election would seem to belong. */
+  private static final long REMEMBERED_IN_PAUSE_MICROS = 20_000;
+
   private static final List<Function<VoteRound, Text>> TALLY_FORMS =
       List.of(VoteTally::shortSummary, VoteTally::count, VoteTally::sign);
 
@@ -79,6 +83,7 @@ final class ElectionLayer extends Group {
 
     /** The latest round of each node that asks, or asked a moment ago and still runs. */
     private static List<VoteRound> rounds(ConsoleState state) {
+      long remembered = state.clock().isPaused() ? REMEMBERED_IN_PAUSE_MICROS : REMEMBERED_MICROS;
       List<VoteRound> rounds = new ArrayList<>();
       for (ObservedNode node : state.nodes()) {
         VoteRound running = state.elections().roundOf(node.node());
@@ -87,7 +92,7 @@ final class ElectionLayer extends Group {
           rounds.add(running);
         } else if (last != null
             && node.canParticipate()
-            && last.endedSince(state.nowMicros() - REMEMBERED_MICROS)) {
+            && last.endedSince(state.nowMicros() - remembered)) {
           rounds.add(last);
         }
       }
@@ -103,7 +108,11 @@ final class ElectionLayer extends Group {
 
   /** Draws this state; does nothing when nothing changed. */
   void show(ConsoleState state, boolean showsPreVotes) {
-    Scene next = Scene.of(state, showsPreVotes, display.isLive());
+    Scene next =
+        Scene.of(
+            state,
+            showsPreVotes || state.clock().isPaused(),
+            display.isLive() && state.clock().pace() == 1);
     if (!next.equals(shown)) {
       shown = next;
       draw();

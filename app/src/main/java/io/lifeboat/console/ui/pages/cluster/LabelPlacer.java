@@ -101,6 +101,13 @@ final class LabelPlacer {
     return reserveCheapest(size, box -> sector.depth(box) >= MARGIN, this::cornerDistance);
   }
 
+  /** Reserves the first of these places that is free, or else the first. */
+  Bounds reserveFirstFree(List<Bounds> places) {
+    Bounds place = places.stream().filter(this::isFree).findFirst().orElse(places.getFirst());
+    taken.add(place);
+    return place;
+  }
+
   /** Reserves this place, or else the nearest free one. */
   Optional<Bounds> reserveNear(Bounds wanted) {
     return reserveNear(wanted, _ -> true);

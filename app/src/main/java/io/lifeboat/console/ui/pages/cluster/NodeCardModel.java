@@ -9,9 +9,11 @@ import io.lifeboat.console.application.state.DeploymentRows;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.narration.NodeFormatter;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.Mark;
 import io.lifeboat.console.ui.kit.control.Mark.Badge;
+import io.lifeboat.console.ui.kit.control.VoteTally;
 import io.lifeboat.console.ui.kit.i18n.PictureMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import java.util.ArrayList;
@@ -60,6 +62,7 @@ record NodeCardModel(
       case DIFFERS -> notes.add(isDisputed ? Text.of(PictureMsg.DIFFERS) : difference(state, node));
       case DAMAGED -> notes.add(Text.of(PictureMsg.DAMAGED));
     }
+    notes.addAll(notesOfSteps(state, node));
     return new NodeCardModel(
         node.node(),
         sides.isCutOffFromQuorum(node.node()) ? mark.withoutQuorum() : mark,
@@ -68,6 +71,26 @@ record NodeCardModel(
         (badge == Badge.DAMAGED || (badge == Badge.DIFFERS && !isDisputed))
             && !state.isUnderRepair(node.node()),
         details(state, node, checksum));
+  }
+
+  /** Whom it has voted for in a paused election, and whether it has the followed write. */
+  private static List<Text> notesOfSteps(ConsoleState state, ObservedNode node) {
+    List<Text> notes = new ArrayList<>();
+    if (!state.clock().isPaused()) {
+      return notes;
+    }
+    if (!state.service().leaderReady() && node.canParticipate()) {
+      VoteTally.voteOf(state.elections(), node.node(), node.term())
+          .filter(candidate -> !candidate.equals(node.node()))
+          .filter(_ -> node.term() > state.elections().timers().wonTerm())
+          .ifPresent(candidate -> notes.add(Text.of(ClockMsg.VOTED_FOR, candidate)));
+    }
+    state
+        .clock()
+        .writeAt(state.nowMicros())
+        .filter(write -> write.holders().contains(node.node()))
+        .ifPresent(_ -> notes.add(Text.of(ClockMsg.HAS_WRITE)));
+    return notes;
   }
 
   private static Text difference(ConsoleState state, ObservedNode node) {
@@ -121,7 +144,9 @@ record NodeCardModel(
 
   /** How many committed entries a running node lacks; 0 when that is within the usual. */
   private static long entriesBehind(ConsoleState state, ObservedNode node) {
-    long lag = state.highestCommitIndex() - node.commitIndex();
+    // A step can stop just before a follower learns that its entries are committed.
+    long reached = state.clock().isPaused() ? node.lastLogIndex() : node.commitIndex();
+    long lag = state.highestCommitIndex() - reached;
     double usual = Math.max(LEAST_LAG, state.client().acknowledgedPerSecond() * LAG_SECONDS);
     return node.status() == NodeStatus.RUNNING && lag > usual ? lag : 0;
   }

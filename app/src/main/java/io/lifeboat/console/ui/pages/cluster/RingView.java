@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.context.ViewContext;
@@ -55,6 +56,7 @@ public final class RingView extends Region {
   private final EdgeLayer edgeLayer;
   private final ParticleLayer particleLayer = new ParticleLayer();
   private final ElectionLayer electionLayer;
+  private final StepLayer stepLayer;
   private final ClientGauge gauge;
   private final Pane cardLayer = new Pane();
   private final Label client;
@@ -90,6 +92,7 @@ public final class RingView extends Region {
   private List<Edge> edges = List.of();
   private @Nullable RingViewModel last;
   private boolean resting;
+  private boolean wasStill;
   private boolean showsSelection;
   private long pickedNanos = System.nanoTime() - PICKED_NANOS;
   private List<Object> drawnSides = List.of();
@@ -107,6 +110,7 @@ public final class RingView extends Region {
     this.menus = new RingMenus(context);
     this.gauge = new ClientGauge(i18n);
     this.electionLayer = new ElectionLayer(i18n, display);
+    stepLayer = new StepLayer(context);
     sideLayer = new SideLayer("side", i18n);
     previewedSideLayer = new SideLayer("previewed-side", i18n);
     setId("overview");
@@ -139,10 +143,12 @@ public final class RingView extends Region {
             cutLayer.backgroundLayer(),
             edgeLayer,
             particleLayer,
+            stepLayer.links,
             edgeLayer.marksLayer(),
             client);
     getChildren().addAll(gauge.nodes());
-    getChildren().addAll(cardLayer, electionLayer, previewLayer, caption, legend, notice);
+    getChildren()
+        .addAll(cardLayer, electionLayer, stepLayer, previewLayer, caption, legend, notice);
     getChildren().addAll(cutLayer, hover);
     caption.visibleProperty().bind(display.presentingProperty().not());
     installDrawingHandlers();
@@ -217,7 +223,10 @@ public final class RingView extends Region {
 
   private static boolean isOverNodeOrElection(EventTarget target) {
     Node at = target instanceof Node node ? node : null;
-    while (at != null && !(at instanceof NodeCardView) && !(at instanceof ElectionLayer)) {
+    while (at != null
+        && !(at instanceof NodeCardView)
+        && !(at instanceof ElectionLayer)
+        && !(at instanceof StepLayer)) {
       at = at.getParent();
     }
     return at != null;
@@ -262,7 +271,7 @@ public final class RingView extends Region {
     if (field.clearIfDiscontinuous(state)) {
       particleLayer.draw(field, layout, palette);
     }
-    if (!resting && !display.reduceMotionProperty().get() && !display.frozenProperty().get()) {
+    if (!resting && !isStill() && !display.frozenProperty().get()) {
       field.addTraffic(state.traffic());
       field.update(state);
       hasNewMarks = true;
@@ -275,6 +284,9 @@ public final class RingView extends Region {
     markSelection();
     electionLayer.show(state, display.showsDetails().get());
     gauge.show(state);
+    if (stepLayer.show(state)) {
+      requestLayout();
+    }
     showCaption();
     RingViewModel model = RingViewModel.of(state);
     if (!model.equals(last)) {
@@ -417,21 +429,28 @@ public final class RingView extends Region {
     if (display.frozenProperty().get()) {
       return false;
     }
-    boolean still = display.reduceMotionProperty().get();
+    boolean still = isStill();
     if (still) {
       field.clear();
     }
+    hasNewMarks |= still != wasStill || display.reduceMotionProperty().get();
+    wasStill = still;
     if (adds == resting && !still) {
       resting = !adds;
       showCaption();
     }
     boolean moved = field.isMoving(pace);
     field.advance(seconds, pace);
-    if (moved || still || hasNewMarks) {
+    if (moved || hasNewMarks) {
       hasNewMarks = false;
       particleLayer.draw(field, layout, palette);
     }
     return !still && ((adds && pace > 0) || field.isMoving(pace));
+  }
+
+  /** In a pause, only the messages of the step stand on the links. */
+  private boolean isStill() {
+    return display.reduceMotionProperty().get() || display.shown().clock().isPaused();
   }
 
   private void showCaption() {
@@ -439,11 +458,11 @@ public final class RingView extends Region {
     if (model == null) {
       return;
     }
-    String text =
-        i18n.text(
-            electionLayer.hasEstimates()
-                ? Text.of(LogMsg.TIMER_ESTIMATE)
-                : model.caption(display.showsDetails().get(), resting));
+    Text usual =
+        electionLayer.hasEstimates()
+            ? Text.of(LogMsg.TIMER_ESTIMATE)
+            : model.caption(display.showsDetails().get(), resting);
+    String text = i18n.text(stepLayer.hasMessages() ? Text.of(ClockMsg.CAPTION) : usual);
     // Moves the legend aside for long labels, but not for a change of one digit.
     boolean longer = Math.abs(text.length() - caption.getText().length()) > 4;
     caption.setText(text);
@@ -562,6 +581,7 @@ public final class RingView extends Region {
     marks.add(clientBox);
     cards.forEach((node, card) -> marks.addAll(card.partsAt(ring.place(node), ring.mark())));
     LabelPlacer placer = new LabelPlacer(target, area, marks);
+    stepLayer.place(ring, placer);
     cards.forEach((node, card) -> card.placeChecksum(placer, lag(node), ring.mark()));
     cards.forEach((node, card) -> card.placeNote(placer, ring.place(node), lag(node), ring.mark()));
     cards.forEach((node, card) -> card.placeRepair(placer, ring.place(node), lag(node)));

@@ -28,7 +28,9 @@ record KeyGroup(HelpMsg title, List<Key> keys) {
           new Key("1 … 9", HelpMsg.KEY_SELECT),
           key(ShellCommand.WRITE),
           key(HelpMsg.KEY_ACKNOWLEDGE, ShellCommand.ACKNOWLEDGE),
-          new Key(ShellCommand.FREEZE.keys() + "  .", HelpMsg.KEY_FREEZE),
+          new Key(ShellCommand.PAUSE.keys() + "  .", ShellCommand.PAUSE.message()),
+          key(ShellCommand.STEP),
+          key(HelpMsg.KEY_LOOK_BACK, ShellCommand.LOOK_BACK),
           key(HelpMsg.KEY_REPLAY, ShellCommand.REPLAY_SLOWLY),
           new Key("Esc", HelpMsg.KEY_BACK));
 

@@ -1,8 +1,11 @@
 package io.lifeboat.console.ui.shell.status;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
+import io.lifeboat.cluster.environment.ClockControl;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.healing.HealingProcedure;
+import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmAction;
 import io.lifeboat.console.application.state.headline.Headline;
@@ -46,6 +49,10 @@ public final class HealingController {
   /** The report names a low tolerance level, so it ends with that level. */
   private @Nullable ToleranceLevel reportedTolerance;
 
+  /** The machine's time without that which the cluster's clock has left out. Limits go by it. */
+  private long pacedNanos;
+
+  private long frameNanos;
   private long lookedNanos;
   private long clearsUntilNanos;
 
@@ -102,6 +109,9 @@ public final class HealingController {
     if (isNew) {
       long now = System.nanoTime();
       acknowledged.clear();
+      restoreClock();
+      pacedNanos = now;
+      frameNanos = now;
       healing = new HealingProcedure(display.latest(), reason, keepsLock, actions::isPossible, now);
       lookedNanos = now - PERIOD_NANOS;
       advance(now);
@@ -114,6 +124,17 @@ public final class HealingController {
     }
   }
 
+  /** Healing takes time, so it ends a pause and slow motion. */
+  private void restoreClock() {
+    ClockState clock = display.latest().clock();
+    if (clock.isSlowed()) {
+      actions.submit(new ClockCommand.SetSpeed(ClockControl.FULL_SPEED));
+    }
+    if (clock.isPaused()) {
+      actions.submit(new ClockCommand.Resume());
+    }
+  }
+
   /** Runs the next step when due. Called every frame, even while the window is hidden. */
   public void advance(long now) {
     if (now - lookedNanos < PERIOD_NANOS) {
@@ -121,6 +142,8 @@ public final class HealingController {
     }
     lookedNanos = now;
     ConsoleState state = display.latest();
+    pacedNanos += (long) ((now - frameNanos) * state.clock().pace());
+    frameNanos = now;
     HealingProcedure last = healing == null ? finished : healing;
     if (last != null && last.isSuperseded(state)) {
       if (healing != null) {
@@ -134,7 +157,7 @@ public final class HealingController {
     }
     HealingProcedure current = healing;
     if (current != null) {
-      current.nextCommands(state, now).forEach(actions::submit);
+      current.nextCommands(state, pacedNanos).forEach(actions::submit);
       report = current.headline(state, state.nowMicros());
       reportedTolerance = state.degradation().tolerance();
       if (echoed != null && !echoed.equals(report.sentence())) {

@@ -1,8 +1,10 @@
 package io.lifeboat.console.ui.shell.status;
 
 import io.lifeboat.console.application.healing.RecoveryPlan;
+import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.HealingMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PlanMsg;
@@ -18,6 +20,7 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -30,13 +33,14 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
 /**
  * The bar above every page: the state, one sentence with a quiet line below it, and the way back.
  */
 public final class StatusBand extends HBox {
   private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
+  private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");
   private static final PseudoClass IDLE = PseudoClass.getPseudoClass("idle");
 
   private final Actions actions;
@@ -75,7 +79,7 @@ public final class StatusBand extends HBox {
         Buttons.withIcon(
             new ToggleButton(),
             "freeze-display",
-            MaterialDesignP.PAUSE,
+            MaterialDesignH.HISTORY,
             i18n.bind(UiMsg.CMD_FREEZE),
             "icon-button",
             "flat");
@@ -94,7 +98,7 @@ public final class StatusBand extends HBox {
     line.getChildren().addFirst(mark);
   }
 
-  /** Removes the freeze control, because a recording has a pause button. */
+  /** Removes the control for looking back, because a recording has its own. */
   public void hideFreeze() {
     Labels.setShown(freeze, false);
   }
@@ -109,7 +113,7 @@ public final class StatusBand extends HBox {
       ConsoleState shown, Headline news, RecoveryPlan plan, @Nullable Text replay, long nowNanos) {
     StatusModel model = StatusModel.of(shown);
     showState(model);
-    line.show(model);
+    line.show(model, ClockLine.of(shown));
     alarm.show(display.latest(), nowNanos);
     // An alarm of the running cluster is no sentence about the past.
     headline.show(display.isLive() ? news.withAlarmOf(shown) : news);
@@ -117,12 +121,17 @@ public final class StatusBand extends HBox {
     Text notNow =
         display.frozenProperty().get()
             ? Text.of(UiMsg.FROZEN_MARK, display.lagMicros() / 1_000_000L)
-            : replay;
+            : Optional.ofNullable(replay).or(() -> describePause(shown.clock())).orElse(null);
+    past.pseudoClassStateChanged(PAUSED, replay == null && display.isLive());
     Labels.showOrHide(past, notNow == null ? null : i18n.text(notNow).replace(" · ", "\n"));
     Labels.setShown(heal, !shown.ledger().hidden());
     ActionItem all = actions.healAll();
     heal.show(i18n, all);
     heal.pseudoClassStateChanged(IDLE, all.statusText().contains(Text.of(HealingMsg.PLAN_NOTHING)));
+  }
+
+  private static Optional<Text> describePause(ClockState clock) {
+    return Optional.of(Text.of(ClockMsg.PAUSED)).filter(_ -> clock.isPaused());
   }
 
   private void showState(StatusModel model) {

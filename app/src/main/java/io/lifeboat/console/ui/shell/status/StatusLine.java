@@ -5,6 +5,7 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.scene.control.ContentDisplay;
@@ -21,6 +22,8 @@ final class StatusLine extends HBox {
   private final Label quorum = part("status-quorum");
   private final Label writes = part("status-writes");
   private final Label tolerance = part("status-tolerance");
+  private final Label clock = Labels.withId(Labels.plain(), "status-clock");
+  private boolean isClockAlone;
   private @Nullable StatusModel shown;
 
   StatusLine(I18n i18n) {
@@ -29,7 +32,8 @@ final class StatusLine extends HBox {
     setMinWidth(0);
     leader.setGraphic(null);
     writes.setTooltip(Tooltips.bound(i18n.bind(FrameMsg.WRITES_MEANS)));
-    getChildren().addAll(leader, quorum, writes, tolerance);
+    getChildren().addAll(clock, leader, quorum, writes, tolerance);
+    Labels.setShown(clock, false);
     widthProperty().subscribe(this::fit);
   }
 
@@ -37,7 +41,14 @@ final class StatusLine extends HBox {
     return Boxes.uncut(Labels.withId(new Label("", new Label("·")), id));
   }
 
-  void show(StatusModel model) {
+  void show(StatusModel model, ClockLine aboutClock) {
+    String text = aboutClock.parts().stream().map(i18n::text).collect(Collectors.joining(" · "));
+    if (!text.equals(clock.getText())) {
+      Labels.showOrHide(clock, text);
+      isClockAlone = aboutClock.isAlone();
+      clock.setMinWidth(isClockAlone ? 0 : USE_PREF_SIZE);
+      fit();
+    }
     if (model.equals(shown) && i18n.text(model.leader()).equals(leader.getText())) {
       return;
     }
@@ -62,13 +73,15 @@ final class StatusLine extends HBox {
 
   /** A line that is too long gets smaller type, and then loses what the pages also show. */
   private void fit() {
-    Labels.setShown(tolerance, !tolerance.getText().isEmpty());
-    showLeader(true);
+    Stream.of(quorum, writes).forEach(part -> Labels.setShown(part, !isClockAlone));
+    Labels.setShown(tolerance, !isClockAlone && !tolerance.getText().isEmpty());
+    showLeader(!isClockAlone);
     pseudoClassStateChanged(CROWDED, false);
     pseudoClassStateChanged(CROWDED, isTooLong());
-    showLeader(!isTooLong());
+    showLeader(!isClockAlone && !isTooLong());
     if (isTooLong()) {
       Labels.setShown(tolerance, false);
+      Labels.setShown(writes, !clock.isVisible() || (!isClockAlone && !isTooLong()));
     }
   }
 

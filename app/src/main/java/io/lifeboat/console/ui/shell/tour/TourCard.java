@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.DamageProgress;
@@ -61,7 +62,14 @@ record TourCard(Text text, @Nullable String target, List<String> subjects) {
             RING);
       }
       case REPAIRED -> new TourCard(Text.of(TourMsg.REPAIRED, damaged), null, RING);
-      case KILL -> new TourCard(Text.of(TourMsg.KILL), "quick-kill-leader", RING);
+      case PAUSE -> new TourCard(Text.of(TourMsg.PAUSE), "clock-pause", RING);
+      case KILL ->
+          new TourCard(
+              Text.of(ClockState.isControllable(state) ? TourMsg.KILL_PAUSED : TourMsg.KILL),
+              "quick-kill-leader",
+              RING);
+      case STEP -> new TourCard(Text.of(TourMsg.STEP, killed, quorum, members), "clock-step", RING);
+      case RESUME -> new TourCard(Text.of(TourMsg.RESUME), "clock-pause", RING);
       case ELECTED ->
           new TourCard(
               failover

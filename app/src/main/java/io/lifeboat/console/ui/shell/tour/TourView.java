@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.shell.tour;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.tour.Tour;
@@ -143,6 +144,10 @@ public final class TourView extends Pane {
     tour = next;
     if (isChangingLevel(before) && !isChangingLevel(next)) {
       restoreLevelOf(before);
+    }
+    boolean staysPaused = next != null && next.hasPaused();
+    if (before != null && before.hasPaused() && !staysPaused && latest.clock().isPaused()) {
+      host.submit().accept(new ClockCommand.Resume());
     }
     if (next != null && (before == null || next.step() != before.step())) {
       host.open().accept(next);

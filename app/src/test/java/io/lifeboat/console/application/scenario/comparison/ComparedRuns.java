@@ -62,6 +62,7 @@ public final class ComparedRuns {
             null,
             null,
             null,
+            null,
             null),
         moments,
         null,

@@ -29,6 +29,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SlotRow;
+import io.lifeboat.cluster.model.StepEvent;
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.TroubleSign;
@@ -151,6 +152,10 @@ class NarrativeTest {
     facts.add(new Fact.RevisionSetBack(1203, 3)).add(new Fact.SnapshotsChecked(true));
     facts.add(new Fact.ElectionTimer(N2, 0, 0));
     facts.add(new Fact.MachineBusy(400, 1_000));
+    facts.add(new Fact.ClockChanged(true, 100)).add(new Fact.ClusterAtRest(List.of()));
+    facts.add(new Fact.WriteFollowed("k", List.of(), List.of(), Explanation.WRITE_WAITS.of()));
+    facts.add(new Fact.ClockStepped(StepEvent.VOTE, Explanation.STEP_VOTE.of(N1, N2, 2, 3)));
+    facts.add(new Fact.ClockChanged(false, 25));
     return facts;
   }
 

@@ -301,9 +301,13 @@ public record Debrief(
     }
     for (Pauses.Pause hold : progress.time().holds().all()) {
       long from = Math.max(hold.fromMicros(), progress.time().begunMicros());
-      Duration length = Duration.ofMillis((Math.min(hold.untilMicros(), to) - from) / 1_000);
+      Duration length = Duration.ofNanos((Math.min(hold.untilMicros(), to) - from) * 1_000);
       if (length.isPositive()) {
-        marks.add(new Mark(from, Seen.HOLD, Text.of(ReportMsg.DEBRIEF_HELD, length), null));
+        Text label =
+            Holds.hasKnownLength(length.toMillis() * 1_000)
+                ? Text.of(ReportMsg.DEBRIEF_HELD, length)
+                : Text.of(ReportMsg.DEBRIEF_HELD_CLUSTER);
+        marks.add(new Mark(from, Seen.HOLD, label, null));
       }
     }
     marks.sort(Comparator.comparingLong(Mark::atMicros));

@@ -19,6 +19,7 @@ import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.Holds;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
 import io.lifeboat.console.application.training.drill.score.Shares;
 import io.lifeboat.console.application.training.drill.score.TraineeAction;
@@ -44,10 +45,13 @@ public final class DrillFormatter {
 
   /** Whether the drill is passed, and why. */
   public static Text verdict(DrillScore score) {
-    long pausedSeconds = Math.ceilDiv(score.times().pausedMicros(), 1_000_000);
-    return pausedSeconds == 0
-        ? passOrFail(score)
-        : Text.of(OnCallMsg.PAUSED, passOrFail(score), pausedSeconds);
+    long pausedMicros = score.times().pausedMicros();
+    if (pausedMicros == 0) {
+      return passOrFail(score);
+    }
+    return Holds.hasKnownLength(pausedMicros)
+        ? Text.of(OnCallMsg.PAUSED, passOrFail(score), Math.ceilDiv(pausedMicros, 1_000_000))
+        : Text.of(OnCallMsg.PAUSED_CLUSTER, passOrFail(score));
   }
 
   /** The verdict with the points. */

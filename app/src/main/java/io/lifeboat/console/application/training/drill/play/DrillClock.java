@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class DrillClock {
 
   private @Nullable Boolean requested;
+  private volatile Runnable onRequest = () -> {};
   private boolean mayPause;
   private boolean isHeld;
   private boolean isPaused;
@@ -18,12 +19,22 @@ public final class DrillClock {
     this.mayPause = mayPause;
   }
 
+  /** No timer would make the drill's thread look for the request that ends a pause. */
+  void setOnRequest(Runnable listener) {
+    onRequest = listener;
+  }
+
+  private void request() {
+    requested = isHeld || isPaused;
+    onRequest.run();
+  }
+
   /**
    * An instructor stops the clock, or lets it run again. Also possible before the cluster starts.
    */
   public synchronized void hold(boolean on) {
     isHeld = on;
-    requested = isHeld || isPaused;
+    request();
   }
 
   public synchronized boolean isHeld() {
@@ -45,7 +56,7 @@ public final class DrillClock {
 
   public synchronized void togglePause() {
     isPaused = mayPause && !isPaused;
-    requested = isHeld || isPaused;
+    request();
   }
 
   /** An action ends the pause, because its time and the outage that it causes must count. */
@@ -54,6 +65,7 @@ public final class DrillClock {
         && fact instanceof Fact.CommandRequested request
         && request.actor() == Actor.OPERATOR
         && (request.command() instanceof LogbookCommand.Diagnose
+            || request.command() instanceof LogbookCommand.EndDrill
             || !(request.command() instanceof LogbookCommand))) {
       togglePause();
     }

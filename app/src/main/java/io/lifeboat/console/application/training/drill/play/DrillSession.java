@@ -143,6 +143,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     this.changes = new ChangeSignal(cluster.environment());
     this.thread = cluster.environment().newExecutor("drill");
     this.advanceSoon = thread.trigger(this::advance);
+    clock.setOnRequest(advanceSoon);
     this.subscription =
         cluster.subscribe(record -> {
           if (!inbox.offer(record)) {
@@ -385,6 +386,8 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     DrillReducer due = reducer.advanceTo(now - LATENESS_MICROS);
     if (phase == Phase.PREPARING || phase == Phase.RUNNING) {
       submitPendingEntries();
+    } else if (phase != Phase.WAITING && reducer.isHeld()) {
+      clock.takeRequest().ifPresent(this::submit); // The cluster outlives the drill.
     }
     switch (phase) {
       case WAITING -> checkReadiness(now);

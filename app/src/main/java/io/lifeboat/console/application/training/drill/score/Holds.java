@@ -49,6 +49,11 @@ public record Holds(List<Pauses.Pause> all, List<Pauses.Pause> sleeps) {
         && ms >= Fact.MachinePaused.SLEEP_MS;
   }
 
+  /** A hold that stops the cluster takes almost no time on the fact clock, however long it is. */
+  public static boolean hasKnownLength(long micros) {
+    return micros >= 500_000;
+  }
+
   public boolean isHeld() {
     return !all.isEmpty() && all.getLast().untilMicros() == Long.MAX_VALUE;
   }
@@ -63,7 +68,7 @@ public record Holds(List<Pauses.Pause> all, List<Pauses.Pause> sleeps) {
     return overlap(all, fromMicros, toMicros);
   }
 
-  /** How long the cluster ran between two moments. It runs during a hold, but not in a sleep. */
+  /** How long the cluster ran between two moments. etcd runs in a hold, but not in a sleep. */
   public long awakeMicros(long fromMicros, long toMicros) {
     return toMicros - fromMicros - overlap(sleeps, fromMicros, toMicros);
   }

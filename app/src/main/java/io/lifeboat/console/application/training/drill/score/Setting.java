@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import com.google.common.collect.ImmutableSet;
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -98,6 +99,7 @@ record Setting(Kind kind, String name) {
           OperatorCommand.BackUp _,
           OperatorCommand.VerifyBackup _,
           OperatorCommand.RenewCertificates _,
+          ClockCommand _,
           LogbookCommand _ ->
           List.of();
     };

@@ -135,6 +135,7 @@ public record TraineeFilter(
       case Fact.LinkCut _, Fact.LinkHealed _, Fact.LinkDisturbed _ -> null;
       case Fact.MessagesInFlight _, Fact.MessageActedOn _ -> null;
       case Fact.OutputSampled _ -> null;
+      case Fact.ClockStepped _, Fact.ClusterAtRest _, Fact.WriteFollowed _ -> null;
       case Fact.FaultChanged f -> ownFaults.contains(f.id()) ? f : null;
       case Fact.CommandRequested f when f.command() instanceof BeginDrill start ->
           Concealment.announce(start)
@@ -189,6 +190,8 @@ public record TraineeFilter(
           Fact.FactsDropped _,
           Fact.MachinePaused _,
           Fact.MachineBusy _,
+          Fact.ClockChanged _,
+          Fact.ClockWaited _,
           Fact.NodeStarting _,
           Fact.NodeStarted _,
           Fact.NodeStartRefused _,
