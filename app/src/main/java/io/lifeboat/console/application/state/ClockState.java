@@ -9,6 +9,7 @@ import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,8 @@ public record ClockState(
 
   /** How long the end of a followed write stays in view. */
   private static final long WRITE_SHOWN_MICROS = 5_000_000;
+
+  private static final long NOTABLE_WAIT_MS = 100;
 
   /** The latest news of the write that is followed. */
   public record Write(Fact.WriteFollowed news, long atMicros) {}
@@ -59,6 +62,13 @@ public record ClockState(
     return ClockControl.FULL_SPEED % percent == 0
         ? Text.of(ClockMsg.SPEED_FRACTION, ClockControl.FULL_SPEED / percent)
         : Text.of(ClockMsg.SPEED_PERCENT, percent);
+  }
+
+  /** The sentence for a report. A wait of a few milliseconds is no news. */
+  public static Optional<Text> describeWait(@Nullable Long waitedMs) {
+    return Optional.ofNullable(waitedMs)
+        .filter(ms -> ms >= NOTABLE_WAIT_MS)
+        .map(ms -> Text.of(ClockMsg.WAITED, Duration.ofMillis(ms)));
   }
 
   public static Text describeStep(Phrase step) {

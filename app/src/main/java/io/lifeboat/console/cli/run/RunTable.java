@@ -7,9 +7,9 @@ import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.ScenarioReport;
 import io.lifeboat.console.application.diagnostics.Versions;
+import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.state.narration.AccountFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
-import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
@@ -17,7 +17,6 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
 import java.io.PrintWriter;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,10 +44,7 @@ record RunTable(PrintWriter out, Messages messages) {
                 CliMsg.FIGURES_UNAVAILABLE, report.unavailableMs(), report.durationMs()));
     printDigests(report.digests().agree(), report.digests().index());
     report.failovers().forEach(this::printFailover);
-    Long waitedMs = report.clockWaitedMs();
-    if (waitedMs != null) {
-      out.println(messages.get(ClockMsg.WAITED, Duration.ofMillis(waitedMs)));
-    }
+    ClockState.describeWait(report.clockWaitedMs()).map(messages::format).ifPresent(out::println);
     out.println();
     printChecks(report);
     out.println();

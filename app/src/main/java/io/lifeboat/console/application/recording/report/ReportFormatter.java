@@ -11,6 +11,7 @@ import io.lifeboat.cluster.model.RepairKind;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.console.application.recording.report.RunReport.ServiceStatistics;
 import io.lifeboat.console.application.recording.report.RunReport.SubmittedCommand;
+import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.SafetyState.PropertyResult;
 import io.lifeboat.console.application.state.SafetyState.Verdict;
@@ -20,7 +21,6 @@ import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.state.narration.OutcomeRemark;
 import io.lifeboat.console.application.state.narration.Wording;
-import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.KeysByName;
@@ -98,9 +98,9 @@ record ReportFormatter(Messages messages) {
     if (report.last().run().simulated()) {
       said.add(get(ReportMsg.SUMMARY_SIMULATED));
     }
-    if (report.last().clock().waitedMs() > 0) {
-      said.add(get(ClockMsg.WAITED, Duration.ofMillis(report.last().clock().waitedMs())));
-    }
+    ClockState.describeWait(report.last().clock().waitedMs())
+        .map(this::format)
+        .ifPresent(said::add);
     List<Failover> failovers = report.failovers();
     if (failovers.isEmpty()) {
       said.add(get(ReportMsg.SUMMARY_LEADERS_NONE));
