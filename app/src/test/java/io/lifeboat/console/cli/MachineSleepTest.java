@@ -38,6 +38,9 @@ class MachineSleepTest {
   private static final long EIGHT_HOURS = 28_800;
   private static final Duration BACK_WITHIN = Duration.ofSeconds(3);
 
+  /** The clock runs on for a moment before it finds that it was not allowed to. */
+  private static final Duration UNNOTICED = Duration.ofMillis(100);
+
   /** Longer than the delay of every alarm that a pause could raise. A random time is added. */
   private static final Duration WATCHED = Duration.ofSeconds(7);
 
@@ -122,7 +125,8 @@ class MachineSleepTest {
         .untilAsserted(() -> {
           SleepingConsole.Report now = ask("");
           assertThat(now.status()).as(now.events()).isEqualTo(before.status());
-          assertThat(now.pausedMs()).isGreaterThanOrEqualTo(stop.plusSeconds(monotonic).toMillis());
+          assertThat(Duration.ofMillis(now.waitedMs() - before.waitedMs()))
+              .isGreaterThanOrEqualTo(stop.plusSeconds(monotonic).minus(UNNOTICED));
         });
     assertStaysAs(before, WATCHED.plusMillis(random.nextInt(1_000)), when);
     SleepingConsole.Report after = ask("");

@@ -40,7 +40,7 @@ public final class SleepingConsole {
   record Report(
       ServiceStatus status,
       long term,
-      long pausedMs,
+      long waitedMs,
       List<String> alarms,
       long leftMs,
       String leader,
@@ -87,7 +87,7 @@ public final class SleepingConsole {
     return new Report(
         state.service().status(),
         state.nodes().stream().mapToLong(ObservedNode::term).max().orElse(0),
-        state.run().pause() == null ? 0 : state.run().pause().forMs(),
+        state.clock().waitedMs(),
         state.alarms().history().stream()
             .filter(each -> each.reason() == AlarmTransition.Reason.RAISED)
             .filter(each -> each.atMicros() >= drill.begunMicros())

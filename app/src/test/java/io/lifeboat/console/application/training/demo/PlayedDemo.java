@@ -1,5 +1,7 @@
 package io.lifeboat.console.application.training.demo;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
@@ -41,6 +43,10 @@ final class PlayedDemo implements AutoCloseable {
   private final List<Played> parts = new ArrayList<>();
   private final List<Given> given = new ArrayList<>();
   private final Set<CommandId> injected = ConcurrentHashMap.newKeySet();
+
+  /** A presenter's time goes on while the cluster is paused. */
+  private long presenterNanos;
+
   private int number;
   private long sinceNanos;
   private long waitedMs;
@@ -106,6 +112,7 @@ final class PlayedDemo implements AutoCloseable {
             "the end of " + run.demo().id(),
             () -> {
               tick();
+              assertThat(Duration.ofNanos(presenterNanos)).as("%s", given).isLessThan(limit);
               if (presses.test(run)) {
                 run.skipToNext();
               }
@@ -114,7 +121,8 @@ final class PlayedDemo implements AutoCloseable {
   }
 
   private void tick() {
-    long now = cluster.environment().nanoTime();
+    presenterNanos += TICK.toNanos();
+    long now = presenterNanos;
     List<Command> next = run.next(store.latest(), now);
     if (run.number() != number || run.isOver()) {
       if (number > 0) {

@@ -2,7 +2,9 @@ package io.lifeboat.console.application.training.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.ServiceLevel;
@@ -80,7 +82,12 @@ class ShippedDemosTest {
     assertThat(played.given()).isNotEmpty();
     played.await(
         "the last command", CALM, state -> played.given().stream().allMatch(Given::hasEnded));
-    assertThat(played.given()).allMatch(each -> each.outcome().join() instanceof Outcome.Ok);
+    assertThat(played.given())
+        .allSatisfy(each ->
+            assertThat(each.outcome().join())
+                .as("%s", each)
+                .isInstanceOf(
+                    isInterruptedWrite(each, played) ? Outcome.Info.class : Outcome.Ok.class));
     assertThat(
             played.given().stream().filter(one -> one.command() instanceof NemesisCommand.Inject))
         .isNotEmpty()
@@ -93,6 +100,22 @@ class ShippedDemosTest {
                 .toList())
         .as("in every part that breaks something")
         .isEqualTo(played.breaking());
+  }
+
+  /** Whether its leader is killed before the clock runs again, so that no answer can come. */
+  private static boolean isInterruptedWrite(Given one, PlayedDemo played) {
+    return one.command() instanceof OperatorCommand.ClientWrite
+        && played.given().stream()
+            .dropWhile(each -> !each.equals(one))
+            .map(Given::command)
+            .filter(each ->
+                each instanceof ClockCommand.Resume || each instanceof NemesisCommand.KillNode)
+            .findFirst()
+            .filter(NemesisCommand.KillNode.class::isInstance)
+            .isPresent()
+        && played.given().stream()
+            .takeWhile(each -> !each.equals(one))
+            .anyMatch(each -> each.command() instanceof ClockCommand.Pause);
   }
 
   private static void assertEndsHealthy(PlayedDemo played) {
