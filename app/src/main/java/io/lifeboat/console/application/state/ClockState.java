@@ -5,7 +5,9 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.environment.ClockControl;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
@@ -73,6 +75,10 @@ public record ClockState(
 
   public static Text describeStep(Phrase step) {
     return Text.of(ClockMsg.SENTENCE, Phrases.toText(step));
+  }
+
+  public static Text describeWrite(Fact.WriteFollowed write) {
+    return Text.of(ClockMsg.WRITE_TITLE, KeySample.shorten(PlainLine.of(write.key())));
   }
 
   /** The followed write, while it is news. */

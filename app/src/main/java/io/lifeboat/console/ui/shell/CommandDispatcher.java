@@ -13,7 +13,7 @@ import io.lifeboat.console.application.training.speaker.NextClick;
 import io.lifeboat.console.ui.dock.Dock;
 import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.action.Actions;
-import io.lifeboat.console.ui.kit.action.ClockControls;
+import io.lifeboat.console.ui.kit.clock.ClockControls;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.i18n.AlarmBoardMsg;

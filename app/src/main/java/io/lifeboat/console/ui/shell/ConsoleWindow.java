@@ -22,7 +22,7 @@ import io.lifeboat.console.ui.dock.alarms.AlarmBanner;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.action.Actions.Refusal;
-import io.lifeboat.console.ui.kit.action.ClockControls;
+import io.lifeboat.console.ui.kit.clock.ClockControls;
 import io.lifeboat.console.ui.kit.context.Navigator;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Confirmation;

@@ -11,7 +11,7 @@ import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.ui.kit.action.Actions;
-import io.lifeboat.console.ui.kit.action.ClockControls;
+import io.lifeboat.console.ui.kit.clock.ClockControls;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.display.Clock;

@@ -3,7 +3,7 @@ package io.lifeboat.console.ui.pages.cluster;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.GlossaryMsg;
-import io.lifeboat.console.ui.kit.action.ClockControls;
+import io.lifeboat.console.ui.kit.clock.ClockControls;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;

@@ -2,9 +2,8 @@ package io.lifeboat.console.ui.pages.cluster;
 
 import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.fact.Fact;
-import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.StepEvent;
-import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
@@ -55,8 +54,7 @@ final class WriteCard extends VBox {
     Labels.setShown(this, write != null);
     getChildren().clear();
     if (write != null) {
-      String title =
-          i18n.text(ClockMsg.WRITE_TITLE, KeySample.shorten(PlainLine.abbreviate(write.key())));
+      String title = i18n.text(ClockState.describeWrite(write));
       getChildren().add(Labels.line(title, "write-title"));
       STAGES.forEach((stage, name) -> addStage(name, write.reached().contains(stage)));
       VERDICTS.forEach((verdict, name) -> {

@@ -1,4 +1,4 @@
-package io.lifeboat.console.ui.kit.action;
+package io.lifeboat.console.ui.kit.clock;
 
 import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
@@ -9,6 +9,7 @@ import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Converters;
