@@ -5,10 +5,12 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.kit.control.Keystrokes;
 import io.lifeboat.console.ui.kit.display.Display;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
@@ -20,7 +22,9 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.control.TreeView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 import org.fxmisc.richtext.GenericStyledArea;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Routes key presses according to the focus.
@@ -41,12 +45,28 @@ public record WindowKeyHandler(
     Runnable onBack,
     Predicate<KeyEvent> stageKeys) {
 
+  /** The scene's property for the node that was clicked last. */
+  private static final String CLICKED = "clicked-last";
+
   /** Listens to the window's root, or to what the console shows in a separate window. */
   public void listenTo(Node root) {
     root.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     root.addEventFilter(KeyEvent.KEY_TYPED, this::onKeyTyped);
     root.addEventFilter(KeyEvent.KEY_RELEASED, this::onKeyReleased);
     root.addEventHandler(KeyEvent.KEY_PRESSED, this::pauseOnSpace);
+    root.addEventFilter(
+        MouseEvent.MOUSE_RELEASED,
+        e -> root.getScene().getProperties().put(CLICKED, e.getTarget()));
+  }
+
+  /**
+   * Whether a click gave this control the focus. Space then pauses, and does not press it again.
+   */
+  private static boolean hasFocusFromClick(@Nullable Node focused) {
+    return focused != null
+        && !focused.isFocusVisible()
+        && focused.getScene().getProperties().get(CLICKED) instanceof Node clicked
+        && Stream.iterate(clicked, Objects::nonNull, Node::getParent).anyMatch(focused::equals);
   }
 
   private static Scene sceneOf(KeyEvent e) {
@@ -81,18 +101,19 @@ public record WindowKeyHandler(
       e.consume();
     } else if (e.getCode() == KeyCode.ESCAPE) {
       onBack.run();
-    } else if (swallowsSpace(scene.getFocusOwner())) {
+    } else if (swallowsSpace(scene.getFocusOwner()) || hasFocusFromClick(scene.getFocusOwner())) {
       pauseOnSpace(e);
     }
   }
 
   /** Space goes to the focused control first, and pauses if that has no use for it. */
   private void pauseOnSpace(KeyEvent e) {
+    Node focused = sceneOf(e).getFocusOwner();
     if (e.getCode() == KeyCode.SPACE
         && !isPaletteOpen.getAsBoolean()
         && !isHelpOpen.getAsBoolean()
         && !isTyping(sceneOf(e))
-        && !isPressedBySpace(sceneOf(e).getFocusOwner())) {
+        && (!isPressedBySpace(focused) || hasFocusFromClick(focused))) {
       commandRunner.accept(ShellCommand.PAUSE);
       e.consume();
     }
@@ -111,7 +132,12 @@ public record WindowKeyHandler(
   }
 
   private void onKeyReleased(KeyEvent e) {
-    if (stageKeys.test(e)) {
+    Node focused = sceneOf(e).getFocusOwner();
+    if (stageKeys.test(e)
+        || (e.getCode() == KeyCode.SPACE
+            && !isHelpOpen.getAsBoolean()
+            && isPressedBySpace(focused)
+            && hasFocusFromClick(focused))) {
       e.consume();
     }
   }
