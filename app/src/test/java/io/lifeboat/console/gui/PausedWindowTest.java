@@ -101,6 +101,9 @@ class PausedWindowTest extends GuiTest {
     openConsole(EngineKind.ATOMIX);
     pause();
     click("clock-write");
+    await(
+        "the value",
+        () -> isThere("write-value") && textOf("write-value").equals("Value: write 1"));
     await("the wait", () -> textOf("status-clock").contains("waits for the clock"));
 
     stepUntil("nodes have it now");
@@ -133,6 +136,29 @@ class PausedWindowTest extends GuiTest {
 
     await("full speed", () -> !isPaused() && !isThere("status-clock"));
     await("all nodes", () -> textOf("headline").contains("Back to normal"));
+  }
+
+  @Test
+  void spaceAfterClickPausesInsteadOfPressingAgain() throws Exception {
+    openConsole(EngineKind.ATOMIX);
+    click("clock-step");
+    await("the step", () -> textOf("headline").contains("ms pass"));
+
+    press(KeyCode.SPACE);
+
+    await("the end of the pause", () -> !isPaused());
+  }
+
+  @Test
+  void nextStepStaysInThePastWhileLookingBack() throws Exception {
+    openConsole(EngineKind.ATOMIX);
+    type("z");
+    await("the frozen display", () -> textOf("clock-pause").equals("Back to live"));
+
+    click("clock-step");
+    click("clock-pause");
+
+    await("the running cluster", () -> textOf("clock-pause").equals("Pause"));
   }
 
   @Test

@@ -159,12 +159,13 @@ public sealed interface Fact {
   /**
    * How far the write has come that an operator made during a pause.
    *
+   * @param value its start, if it is long
    * @param reached its events so far, in their order
    * @param holders the nodes that have stored it
    */
   @JsonTypeName("write-followed")
   record WriteFollowed(
-      String key, List<StepEvent> reached, List<NodeId> holders, Phrase explanation)
+      String key, String value, List<StepEvent> reached, List<NodeId> holders, Phrase explanation)
       implements Fact {
     public WriteFollowed {
       reached = List.copyOf(reached);

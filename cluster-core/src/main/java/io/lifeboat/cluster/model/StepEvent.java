@@ -30,5 +30,14 @@ public enum StepEvent {
   /** The client has given up, and no node has stored it. */
   WRITE_FAILED,
   /** The step's time has passed without any of these. */
-  NOTHING
+  NOTHING;
+
+  public boolean isOfWrite() {
+    return compareTo(WRITE_STORED) >= 0 && compareTo(WRITE_FAILED) <= 0;
+  }
+
+  /** Whether nothing more can be told of the write. */
+  public boolean endsWrite() {
+    return this == WRITE_KEPT || this == WRITE_LOST || this == WRITE_FAILED;
+  }
 }

@@ -140,6 +140,8 @@ public final class ClockCommands implements AutoCloseable {
       context.publish(reached, id);
       if (step.upTo() == null || step.upTo() == reached.event()) {
         return new Outcome.Ok(reached.explanation());
+      } else if (step.upTo().isOfWrite() && reached.event().endsWrite()) {
+        return new Outcome.Info(Explanation.STEP_WRITE_ENDED.of(reached.explanation()));
       }
     }
     return new Outcome.Info(Explanation.STEP_MISSED.of(UNTIL_LIMIT_SECONDS));

@@ -96,7 +96,7 @@ final class ElectionWatch {
     }
     boolean isVote = round.kind() == MessageKind.VOTE;
     Explanation granted = isVote ? words.vote() : words.preVote();
-    Explanation refused = isVote ? words.noVote() : Explanation.STEP_NO_PRE_VOTE;
+    Explanation refused = isVote ? words.noVote() : words.noPreVote();
     add(
         answer.from(),
         isVote ? StepEvent.VOTE : StepEvent.PRE_VOTE,

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.engine.LocalNodeProcess;
 import io.lifeboat.cluster.engine.Operation;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.StepEvent;
@@ -31,6 +32,7 @@ final class FollowedWrite {
   private final StepWords words;
   private final IntSupplier quorum;
   private final String key;
+  private final String value;
   private final byte[] argument;
   private final long startIndex;
   private final Set<NodeId> holders = new LinkedHashSet<>();
@@ -57,6 +59,7 @@ final class FollowedWrite {
     this.words = words;
     this.quorum = quorum;
     this.key = write.key();
+    this.value = KeySample.shorten(write.value());
     this.argument = KeyValueCodec.encodePut(write.key(), write.value());
     this.startIndex =
         1 + context.replicas().stream().mapToLong(each -> each.probe().lastIndex()).max().orElse(0);
@@ -212,7 +215,7 @@ final class FollowedWrite {
 
   /** Whether nothing more can be told. */
   synchronized boolean isOver() {
-    return has(StepEvent.WRITE_KEPT) || has(StepEvent.WRITE_LOST) || has(StepEvent.WRITE_FAILED);
+    return reached.stream().anyMatch(StepEvent::endsWrite);
   }
 
   private boolean has(StepEvent event) {
@@ -228,6 +231,7 @@ final class FollowedWrite {
   }
 
   private void publish(Phrase explanation) {
-    context.publish(new Fact.WriteFollowed(key, reached, List.copyOf(holders), explanation), null);
+    context.publish(
+        new Fact.WriteFollowed(key, value, reached, List.copyOf(holders), explanation), null);
   }
 }

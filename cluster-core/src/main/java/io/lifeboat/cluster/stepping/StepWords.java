@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.Algorithm;
 record StepWords(
     Explanation polls,
     Explanation preVote,
+    Explanation noPreVote,
     Explanation candidate,
     Explanation vote,
     Explanation noVote,
@@ -20,6 +21,7 @@ record StepWords(
           new StepWords(
               Explanation.STEP_POLLS,
               Explanation.STEP_PRE_VOTE,
+              Explanation.STEP_NO_PRE_VOTE,
               Explanation.STEP_CANDIDATE,
               Explanation.STEP_VOTE,
               Explanation.STEP_NO_VOTE,
@@ -30,6 +32,7 @@ record StepWords(
           new StepWords(
               Explanation.STEP_INQUIRES,
               Explanation.STEP_CONSENT,
+              Explanation.STEP_NO_CONSENT,
               Explanation.STEP_PREPARES,
               Explanation.STEP_PROMISE,
               Explanation.STEP_NO_PROMISE,

@@ -286,7 +286,11 @@ public final class SampleFacts {
     facts.add(new Fact.ClusterAtRest(List.of(new CommandId("c96"))));
     facts.add(
         new Fact.WriteFollowed(
-            "k", List.of(StepEvent.WRITE_STORED), List.of(N1), Explanation.WRITE_STORED.of(N1)));
+            "k",
+            "v",
+            List.of(StepEvent.WRITE_STORED),
+            List.of(N1),
+            Explanation.WRITE_STORED.of(N1)));
     facts.add(new Fact.ClockWaited(420));
   }
 

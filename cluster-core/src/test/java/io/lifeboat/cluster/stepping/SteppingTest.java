@@ -230,6 +230,29 @@ class SteppingTest {
   }
 
   @Test
+  void stepsStopWhenWriteEndsOtherwise() {
+    var _ = write();
+    stepUpTo(StepEvent.WRITE_SAFE);
+    killLeader();
+
+    Submission steps = run.cluster.submit(new ClockCommand.Step(StepEvent.WRITE_LOST));
+
+    assertThat(run.cluster.environment().join(steps.outcome()).detail())
+        .startsWith("the write ended otherwise. The write is kept");
+  }
+
+  @Test
+  void leaderThatHasAppliedWriteIsReportedReady() {
+    killLeader();
+    var _ = write();
+
+    stepUpTo(StepEvent.WRITE_APPLIED);
+
+    assertThat(last(Fact.LeaderReady.class).node())
+        .isEqualTo(last(Fact.LeaderElected.class).node());
+  }
+
+  @Test
   void verdictAlsoComesAfterResume() {
     var _ = write();
     stepUpTo(StepEvent.WRITE_STORED);

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.command;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.FailReason;
@@ -11,6 +12,7 @@ import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.Language;
@@ -91,9 +93,11 @@ public final class CommandService {
         ? Availability.ALLOWED
         : Availability.refused(
             FailReason.WRONG_STATE,
-            command instanceof NemesisCommand.Inject
-                ? DrillMsg.NOT_YOURS
-                : DrillMsg.NOT_YOURS_TO_UNDO);
+            switch (command) {
+              case NemesisCommand.Inject _ -> DrillMsg.NOT_YOURS;
+              case ClockCommand _ -> ClockMsg.NOT_YOURS;
+              default -> DrillMsg.NOT_YOURS_TO_UNDO;
+            });
   }
 
   /** Whether the command is possible in this state. */

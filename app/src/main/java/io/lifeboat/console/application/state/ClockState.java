@@ -81,6 +81,10 @@ public record ClockState(
     return Text.of(ClockMsg.WRITE_TITLE, KeySample.shorten(PlainLine.of(write.key())));
   }
 
+  public static Text describeValue(Fact.WriteFollowed write) {
+    return Text.of(ClockMsg.WRITE_VALUE, PlainLine.of(write.value()));
+  }
+
   /** The followed write, while it is news. */
   public Optional<Fact.WriteFollowed> writeAt(long nowMicros) {
     return Optional.ofNullable(write)

@@ -135,10 +135,7 @@ final class CommandDispatcher {
   void run(ShellCommand command) {
     switch (command) {
       case PAUSE -> togglePause();
-      case STEP -> {
-        stage.presentation.returnToLive();
-        context.actions().submit(new ClockCommand.Step(null));
-      }
+      case STEP -> stepClock();
       case LOOK_BACK -> parts.replay.togglePause();
       case NEXT -> step(1);
       case PREVIOUS -> step(-1);
@@ -203,6 +200,15 @@ final class CommandDispatcher {
       parts.replay.togglePause();
     } else {
       context.actions().submit(toggle);
+    }
+  }
+
+  private void stepClock() {
+    if (context.display().frozenProperty().get() && !context.display().presentingProperty().get()) {
+      step(1);
+    } else {
+      stage.presentation.returnToLive();
+      context.actions().submit(new ClockCommand.Step(null));
     }
   }
 

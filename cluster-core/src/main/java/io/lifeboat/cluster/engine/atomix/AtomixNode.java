@@ -149,6 +149,7 @@ final class AtomixNode
           if (!components.hasEnded()) {
             components.acknowledged.recordAppended(context.getCommitIndex());
             components.roles.reportNewTerm();
+            components.roles.checkReady(); // its own timer does not run out in a pause
             components.monitor.sample();
             components.timer.sample();
           }

@@ -77,7 +77,7 @@ final class RoleMonitor {
     }
   }
 
-  private void checkReady() {
+  void checkReady() {
     if (unreadyIndex == 0) {
       return;
     }

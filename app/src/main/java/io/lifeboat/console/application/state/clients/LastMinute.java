@@ -73,15 +73,17 @@ public record LastMinute(ServiceHistory service, List<Leader> leaders, List<Serv
     }
     long at = failover.startedAtMicros();
     Text result = Text.of(ClientsMsg.MARK_FAILOVER, leader, ms / 1_000);
-    ServiceMark cause =
+    List<ServiceMark> causes =
         marks.stream()
             .filter(mark -> mark.label().key() != ClientsMsg.MARK_WITH_RESULT)
             .filter(mark -> isCause(mark, at, RESULT_MICROS))
-            .findFirst()
-            .orElse(null);
-    if (cause == null) {
+            .toList();
+    // In a pause, several commands share one moment, and any of them may be the cause.
+    if (causes.isEmpty()
+        || (causes.size() > 1 && causes.get(1).atMicros() == causes.getFirst().atMicros())) {
       marks.addFirst(new ServiceMark(at, Kind.LOOK, result));
     } else {
+      ServiceMark cause = causes.getFirst();
       Text both = Text.of(ClientsMsg.MARK_WITH_RESULT, cause.label(), result);
       marks.remove(cause);
       marks.addFirst(new ServiceMark(cause.atMicros(), Kind.COMMAND, both));

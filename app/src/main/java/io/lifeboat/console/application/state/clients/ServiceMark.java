@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.command.LogbookCommand;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.SwitchPosition;
@@ -57,6 +58,8 @@ public record ServiceMark(long atMicros, Kind kind, Text label) {
             .filter(each -> each.requestedAtMicros() >= fromMicros)
             .filter(each -> !(each.outcome() instanceof Outcome.Fail))
             .filter(each -> LoggedCommand.isMutating(each.command()))
+            // Clients do not notice what happens to a single message.
+            .filter(each -> !(each.command() instanceof NemesisCommand.ActOnMessage))
             .filter(each -> each.isWorthShowing(state.ledger()))
             .toList();
     List<List<LoggedCommand>> steps = new ArrayList<>();

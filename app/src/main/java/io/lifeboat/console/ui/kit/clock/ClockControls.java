@@ -93,11 +93,12 @@ public final class ClockControls extends HBox {
     pseudoClassStateChanged(PAUSED, isFrozen || state.clock().isPaused());
     Labels.setShown(step, isControllable);
     Labels.setShown(speed, isControllable);
-    show(
-        step,
-        ClockMsg.STEP,
-        context.actions().item("step", new ClockCommand.Step(null)),
-        ShellCommand.STEP);
+    if (isFrozen && !context.display().presentingProperty().get()) {
+      show(step, ClockMsg.STEP, Text.of(ClockMsg.STEP_IN_PAST), ShellCommand.STEP);
+    } else {
+      ActionItem next = context.actions().item("step", new ClockCommand.Step(null));
+      show(step, ClockMsg.STEP, next, ShellCommand.STEP);
+    }
     speed.setDisable(!toggle.isPossible());
     showSpeed(state.clock().percent());
   }

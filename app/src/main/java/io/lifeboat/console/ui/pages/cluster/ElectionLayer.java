@@ -96,7 +96,15 @@ final class ElectionLayer extends Group {
           rounds.add(last);
         }
       }
+      if (state.clock().isPaused()) {
+        rounds.removeIf(round -> isOvertaken(round, state));
+      }
       return List.copyOf(rounds);
+    }
+
+    /** Whether the node that asked has moved on to a later term. */
+    private static boolean isOvertaken(VoteRound round, ConsoleState state) {
+      return state.node(round.candidate()).filter(node -> node.term() > round.term()).isPresent();
     }
   }
 

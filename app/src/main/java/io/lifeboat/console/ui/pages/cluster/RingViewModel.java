@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LinkState;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.dock.links.LinkMark;
 import io.lifeboat.console.ui.kit.i18n.PictureMsg;
@@ -28,7 +29,8 @@ record RingViewModel(
     List<Edge> edges,
     PartitionSides sides,
     Optional<Long> messagesPerSecond,
-    @Nullable Text notice) {
+    @Nullable Text notice,
+    boolean isPaused) {
 
   /** What a link carries. */
   enum LinkUsage {
@@ -75,7 +77,7 @@ record RingViewModel(
    */
   Text caption(boolean showsDetails, boolean resting) {
     if (!showsDetails && cards.stream().anyMatch(card -> card.checksum().digits() != null)) {
-      return Text.of(PictureMsg.CHECKSUMS);
+      return Text.of(isPaused ? ClockMsg.CHECKSUMS_IN_PAUSE : PictureMsg.CHECKSUMS);
     }
     return messagesPerSecond
         .map(rate ->
@@ -99,7 +101,12 @@ record RingViewModel(
     List<NodeCardModel> cards =
         state.nodes().stream().map(node -> NodeCardModel.of(state, node, sides)).toList();
     return new RingViewModel(
-        cards, edges(state, sides), sides, messagesPerSecond(state), notice(state));
+        cards,
+        edges(state, sides),
+        sides,
+        messagesPerSecond(state),
+        notice(state),
+        state.clock().isPaused());
   }
 
   private static List<Edge> edges(ConsoleState state, PartitionSides sides) {

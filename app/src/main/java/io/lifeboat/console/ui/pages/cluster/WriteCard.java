@@ -56,6 +56,8 @@ final class WriteCard extends VBox {
     if (write != null) {
       String title = i18n.text(ClockState.describeWrite(write));
       getChildren().add(Labels.line(title, "write-title"));
+      Label value = Labels.line(i18n.text(ClockState.describeValue(write)), "write-stage");
+      getChildren().add(Labels.withId(value, "write-value"));
       STAGES.forEach((stage, name) -> addStage(name, write.reached().contains(stage)));
       VERDICTS.forEach((verdict, name) -> {
         if (write.reached().contains(verdict)) {

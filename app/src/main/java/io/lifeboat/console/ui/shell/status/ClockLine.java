@@ -16,11 +16,12 @@ import java.util.List;
  */
 record ClockLine(List<Text> parts, boolean isAlone) {
 
-  static ClockLine of(ConsoleState state) {
+  /** A replay has a speed of its own, so it leaves out the cluster's. */
+  static ClockLine of(ConsoleState state, boolean isLive) {
     ClockState clock = state.clock();
     List<Text> parts = new ArrayList<>();
     if (!clock.isPaused()) {
-      if (clock.isSlowed()) {
+      if (clock.isSlowed() && isLive) {
         parts.add(Text.of(ClockMsg.SLOWED, ClockState.describeSpeed(clock.percent())));
       }
       return new ClockLine(parts, false);

@@ -113,7 +113,7 @@ public final class StatusBand extends HBox {
       ConsoleState shown, Headline news, RecoveryPlan plan, @Nullable Text replay, long nowNanos) {
     StatusModel model = StatusModel.of(shown);
     showState(model);
-    line.show(model, ClockLine.of(shown));
+    line.show(model, ClockLine.of(shown, display.isLive()));
     alarm.show(display.latest(), nowNanos);
     // An alarm of the running cluster is no sentence about the past.
     headline.show(display.isLive() ? news.withAlarmOf(shown) : news);

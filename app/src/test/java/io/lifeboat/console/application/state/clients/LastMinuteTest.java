@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.text.Language;
@@ -43,6 +44,15 @@ class LastMinuteTest {
   @Test
   void commandAndItsFailoverAreOneMark() {
     facts.requested("c1", new NemesisCommand.KillNode(NodeId.of(1), 0));
+    failOver();
+
+    assertThat(words()).containsExactly("Kill n1: n2 served after 0.6 s");
+  }
+
+  @Test
+  void droppedMessageIsNoCauseOfFailover() {
+    facts.requested("c1", new NemesisCommand.KillNode(NodeId.of(1), 0));
+    facts.requested("c2", new NemesisCommand.ActOnMessage(7, MessageAction.DROP));
     failOver();
 
     assertThat(words()).containsExactly("Kill n1: n2 served after 0.6 s");

@@ -153,7 +153,7 @@ class NarrativeTest {
     facts.add(new Fact.ElectionTimer(N2, 0, 0));
     facts.add(new Fact.MachineBusy(400, 1_000));
     facts.add(new Fact.ClockChanged(true, 100)).add(new Fact.ClusterAtRest(List.of()));
-    facts.add(new Fact.WriteFollowed("k", List.of(), List.of(), Explanation.WRITE_WAITS.of()));
+    facts.add(new Fact.WriteFollowed("k", "v", List.of(), List.of(), Explanation.WRITE_WAITS.of()));
     facts.add(new Fact.ClockStepped(StepEvent.VOTE, Explanation.STEP_VOTE.of(N1, N2, 2, 3)));
     facts.add(new Fact.ClockChanged(false, 25));
     return facts;
