@@ -21,7 +21,9 @@ import io.lifeboat.console.ui.side.faults.FaultChips;
 import io.lifeboat.console.ui.side.faults.FaultStrip;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import javafx.beans.binding.Bindings;
 import javafx.geometry.Insets;
+import javafx.geometry.Pos;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
@@ -37,6 +39,9 @@ public final class ClusterPage extends BorderPane {
   private static final double GAP = 8;
   private static final double RESERVE = 60;
 
+  /** Below this width, the clock's controls would leave no room for the chips. */
+  private static final double NARROW = 700;
+
   private final I18n i18n;
   private final RingView picture;
   private final FaultStrip strip;
@@ -50,6 +55,7 @@ public final class ClusterPage extends BorderPane {
   private final WriteCard writeCard;
   private final HBox upperRow;
   private final HBox lowerRow;
+  private final HBox ownRow = new HBox();
   private final VBox below;
 
   /**
@@ -84,7 +90,10 @@ public final class ClusterPage extends BorderPane {
     toTraffic = link("traffic", PictureMsg.OPEN_TRAFFIC, context);
     upperRow = new HBox(8, lock, chips, toReplicas, toTraffic, write, replay);
     lowerRow = Boxes.centredRow(GAP, Boxes.stretched(strip), clock);
-    below = Boxes.column("below-picture", upperRow, lowerRow);
+    below = Boxes.column("below-picture", upperRow, lowerRow, ownRow);
+    ownRow.setAlignment(Pos.CENTER);
+    ownRow.getStyleClass().add("upper-row");
+    ownRow.managedProperty().bind(Bindings.isNotEmpty(ownRow.getChildren()));
     upperRow.getStyleClass().add("upper-row");
     below.setId("below-picture");
     below.setMinWidth(0);
@@ -144,12 +153,15 @@ public final class ClusterPage extends BorderPane {
     replay.setVisible(false);
   }
 
-  /** The clock's controls stand next to the faults, or above them where that would cut a name. */
+  /**
+   * The clock's controls stand next to the faults, or in another row where that would cut a name.
+   */
   private void placeClock() {
     double needed = strip.prefWidth(-1) + GAP + clock.prefWidth(-1);
     boolean isBelow = lowerRow.equals(clock.getParent());
     // In the upper row they are smaller, so they need a reserve to come back.
-    HBox row = needed + (isBelow ? 0 : RESERVE) <= lowerRow.getWidth() ? lowerRow : upperRow;
+    boolean fitsBelow = needed + (isBelow ? 0 : RESERVE) <= lowerRow.getWidth();
+    HBox row = fitsBelow ? lowerRow : lowerRow.getWidth() < NARROW ? ownRow : upperRow;
     if (lowerRow.getWidth() > 0 && !row.equals(clock.getParent())) {
       row.getChildren().add(clock);
     }
