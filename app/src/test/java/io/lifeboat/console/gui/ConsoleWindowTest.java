@@ -364,13 +364,13 @@ class ConsoleWindowTest extends GuiTest {
   @Test
   void frozenDisplayStopsUpdatingAndShowsMarker() {
     await("who leads on the screen", () -> describe("n1").contains("Leader"));
-    press(KeyCode.SPACE);
+    type("z");
     await("the mark", () -> isThere("past-mark"));
     cluster.submit(new KillNode(N1, 0));
     awaitLeader(N2);
     assertThat(describe("n1")).contains("Leader");
 
-    press(KeyCode.SPACE);
+    type("z");
     await("what happened meanwhile", () -> describe("n1").contains("Killed"));
   }
 

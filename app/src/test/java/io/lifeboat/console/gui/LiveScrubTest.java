@@ -35,7 +35,7 @@ class LiveScrubTest extends GuiTest {
     awaitLeader(N2);
     await("the new leader on the screen", () -> describe("n2").contains("Leader"));
 
-    press(KeyCode.SPACE);
+    type("z");
     await("the bar", () -> isThere("replay-bar"));
     await("all of the run", () -> textOf("replay-status").startsWith("The run continues"));
     press(KeyCode.HOME);
@@ -56,7 +56,7 @@ class LiveScrubTest extends GuiTest {
 
   @Test
   void writesNoteToRunLogbook() throws Exception {
-    press(KeyCode.SPACE);
+    type("z");
     await("the bar", () -> isThere("replay-bar"));
     await("the recording", () -> !textOf("replay-position").isEmpty());
     press(KeyCode.B);

@@ -41,6 +41,8 @@ class SavedChoicesTest extends GuiTest {
     try {
       adopt(console.stage());
       await("the tour", () -> isThere("tour-skip"));
+      // The card makes way for the nodes when they appear.
+      await("the cluster", () -> isThere("node-n3") && textOf("status-leader").contains("leads"));
       assertThat(saved().tourSeen()).isFalse();
       click("tour-skip");
       await("the end of the tour", () -> saved().tourSeen());

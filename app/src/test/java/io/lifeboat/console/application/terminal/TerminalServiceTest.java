@@ -251,10 +251,12 @@ class TerminalServiceTest {
     Cluster real = new EmbeddedCluster(CONFIG);
     start(real, new TraineeCluster(real));
     awaitWrite("123");
+    // A leader that is found to be wrong would step down.
+    NodeId wrong = NodeId.of(store.latest().service().leader().number() % 3 + 1);
+    String read = "local-read " + wrong + " k";
     // Otherwise the fault below could hit this write, and the next write would correct the value.
-    await().atMost(LIMIT).until(() -> ask(Kind.STEP, "local-read n3 k").output().equals("123"));
+    await().atMost(LIMIT).until(() -> ask(Kind.STEP, read).output().equals("123"));
     String drill = BuiltInDrills.load("since-yesterday").text();
-    NodeId wrong = NodeId.of(3);
     for (Command command :
         List.of(
             new LogbookCommand.BeginDrill("since-yesterday", 7, drill, null),
@@ -265,14 +267,14 @@ class TerminalServiceTest {
           .isInstanceOf(Outcome.Ok.class);
     }
 
-    assertThat(expect(Result.VALUE, Kind.STEP, "local-read n3 k"))
+    assertThat(expect(Result.VALUE, Kind.STEP, read))
         .contains("321", "may be stale")
         .doesNotContain("wrong");
     assertThat(store.latest().commands().toString()).doesNotContain("known to be wrong");
 
     expect(Result.DONE, Kind.STEP, "compare");
 
-    assertThat(expect(Result.VALUE, Kind.STEP, "local-read n3 k"))
+    assertThat(expect(Result.VALUE, Kind.STEP, read))
         .contains("321", "known to be wrong")
         .doesNotContain("stale");
   }
