@@ -39,8 +39,8 @@ public final class ClusterPage extends BorderPane {
   private static final double GAP = 8;
   private static final double RESERVE = 60;
 
-  /** Below this width, the clock's controls would leave no room for the chips. */
-  private static final double NARROW = 700;
+  /** What one chip of a fault needs. */
+  private static final double CHIP_ROOM = 150;
 
   private final I18n i18n;
   private final RingView picture;
@@ -161,10 +161,19 @@ public final class ClusterPage extends BorderPane {
     boolean isBelow = lowerRow.equals(clock.getParent());
     // In the upper row they are smaller, so they need a reserve to come back.
     boolean fitsBelow = needed + (isBelow ? 0 : RESERVE) <= lowerRow.getWidth();
-    HBox row = fitsBelow ? lowerRow : lowerRow.getWidth() < NARROW ? ownRow : upperRow;
+    HBox row = fitsBelow ? lowerRow : fitsAbove() ? upperRow : ownRow;
     if (lowerRow.getWidth() > 0 && !row.equals(clock.getParent())) {
       row.getChildren().add(clock);
     }
+  }
+
+  private boolean fitsAbove() {
+    double others =
+        upperRow.getChildren().stream()
+            .filter(child -> child.isManaged() && !child.equals(clock))
+            .mapToDouble(child -> child.prefWidth(-1) + upperRow.getSpacing())
+            .sum();
+    return others + clock.prefWidth(-1) + CHIP_ROOM <= upperRow.getWidth();
   }
 
   public void show(ConsoleState state) {
