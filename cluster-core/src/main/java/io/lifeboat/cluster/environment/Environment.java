@@ -35,7 +35,7 @@ public abstract sealed class Environment implements InstantSource, AutoCloseable
   }
 
   /**
-   * Threads and TCP with a clock of their own, which has a {@link #control}. Time in which the
+   * Threads and TCP with a separate clock, which has a {@link #control}. Time in which the
    * operating system does not let a thread run does not count on it.
    */
   public static Environment pausable() {

@@ -56,7 +56,7 @@ public final class ClockCommands implements AutoCloseable {
   }
 
   /**
-   * @param sample reports what is otherwise reported at intervals; it runs on the conductor
+   * @param sample reports what is usually reported at intervals; it runs on the conductor
    */
   public ClockCommands(
       ClusterContext context, ClockControl control, EngineClient client, Runnable sample) {

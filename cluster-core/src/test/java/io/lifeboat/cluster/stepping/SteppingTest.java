@@ -230,7 +230,7 @@ class SteppingTest {
   }
 
   @Test
-  void stepsStopWhenWriteEndsOtherwise() {
+  void stepsStopWhenWriteEndsDifferently() {
     var _ = write();
     stepUpTo(StepEvent.WRITE_SAFE);
     killLeader();
@@ -238,7 +238,7 @@ class SteppingTest {
     Submission steps = run.cluster.submit(new ClockCommand.Step(StepEvent.WRITE_LOST));
 
     assertThat(run.cluster.environment().join(steps.outcome()).detail())
-        .startsWith("the write ended otherwise. The write is kept");
+        .startsWith("the write ended differently. The write is kept");
   }
 
   @Test

@@ -31,7 +31,7 @@ public record LoggedCommand(
 
   /**
    * Notes are not requests to the cluster. Heal all unlocks the faults that it has locked, which is
-   * news only if it fails, and the clock has events of its own.
+   * news only if it fails, and the clock has separate events.
    */
   public static boolean isWorthShowing(@Nullable Command command, @Nullable Outcome outcome) {
     return switch (command) {

@@ -25,7 +25,7 @@ import javafx.scene.control.ChoiceBox;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 
-/** Pause, the next step and the speed. Without a clock of its own, a cluster has only the first. */
+/** Pause, the next step and the speed. A cluster on the machine's clock has only the first. */
 public final class ClockControls extends HBox {
   private static final List<Integer> SPEEDS = List.of(ClockControl.FULL_SPEED, 25, 5);
   private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");

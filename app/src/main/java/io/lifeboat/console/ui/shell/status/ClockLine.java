@@ -16,7 +16,7 @@ import java.util.List;
  */
 record ClockLine(List<Text> parts, boolean isAlone) {
 
-  /** A replay has a speed of its own, so it leaves out the cluster's. */
+  /** A replay has a separate speed, so it leaves out the cluster's. */
   static ClockLine of(ConsoleState state, boolean isLive) {
     ClockState clock = state.clock();
     List<Text> parts = new ArrayList<>();
