@@ -21,9 +21,7 @@ import io.lifeboat.console.ui.side.faults.FaultChips;
 import io.lifeboat.console.ui.side.faults.FaultStrip;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import javafx.beans.binding.Bindings;
 import javafx.geometry.Insets;
-import javafx.geometry.Pos;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
@@ -42,6 +40,7 @@ public final class ClusterPage extends BorderPane {
   /** What one chip of a fault needs. */
   private static final double CHIP_ROOM = 150;
 
+
   private final I18n i18n;
   private final RingView picture;
   private final FaultStrip strip;
@@ -55,7 +54,6 @@ public final class ClusterPage extends BorderPane {
   private final WriteCard writeCard;
   private final HBox upperRow;
   private final HBox lowerRow;
-  private final HBox ownRow = new HBox();
   private final VBox below;
 
   /**
@@ -90,10 +88,7 @@ public final class ClusterPage extends BorderPane {
     toTraffic = link("traffic", PictureMsg.OPEN_TRAFFIC, context);
     upperRow = new HBox(8, lock, chips, toReplicas, toTraffic, write, replay);
     lowerRow = Boxes.centredRow(GAP, Boxes.stretched(strip), clock);
-    below = Boxes.column("below-picture", upperRow, lowerRow, ownRow);
-    ownRow.setAlignment(Pos.CENTER);
-    ownRow.getStyleClass().add("upper-row");
-    ownRow.managedProperty().bind(Bindings.isNotEmpty(ownRow.getChildren()));
+    below = Boxes.column("below-picture", upperRow, lowerRow);
     upperRow.getStyleClass().add("upper-row");
     below.setId("below-picture");
     below.setMinWidth(0);
@@ -153,27 +148,25 @@ public final class ClusterPage extends BorderPane {
     replay.setVisible(false);
   }
 
-  /**
-   * The clock's controls stand next to the faults, or in another row where that would cut a name.
-   */
+  /** The clock's controls stand next to the faults, or above them where that would cut a name. */
   private void placeClock() {
     double needed = strip.prefWidth(-1) + GAP + clock.prefWidth(-1);
     boolean isBelow = lowerRow.equals(clock.getParent());
     // In the upper row they are smaller, so they need a reserve to come back.
-    boolean fitsBelow = needed + (isBelow ? 0 : RESERVE) <= lowerRow.getWidth();
-    HBox row = fitsBelow ? lowerRow : fitsAbove() ? upperRow : ownRow;
+    HBox row = needed + (isBelow ? 0 : RESERVE) <= lowerRow.getWidth() ? lowerRow : upperRow;
     if (lowerRow.getWidth() > 0 && !row.equals(clock.getParent())) {
       row.getChildren().add(clock);
     }
   }
 
-  private boolean fitsAbove() {
-    double others =
+  /** A link is only a shortcut, so it gives way to a fault's name and to the clock's controls. */
+  private boolean hasRoomFor(Hyperlink link) {
+    double needed =
         upperRow.getChildren().stream()
-            .filter(child -> child.isManaged() && !child.equals(clock))
-            .mapToDouble(child -> child.prefWidth(-1) + upperRow.getSpacing())
+            .filter(child -> child.equals(link) || (child.isManaged() && !child.equals(chips)))
+            .mapToDouble(child -> child.prefWidth(-1) + GAP)
             .sum();
-    return others + clock.prefWidth(-1) + CHIP_ROOM <= upperRow.getWidth();
+    return !upperRow.equals(clock.getParent()) || needed + CHIP_ROOM <= upperRow.getWidth();
   }
 
   public void show(ConsoleState state) {
@@ -193,8 +186,8 @@ public final class ClusterPage extends BorderPane {
       requestLayout();
     }
     chips.show(state);
-    Labels.setShown(toReplicas, picture.showsDamage());
-    Labels.setShown(toTraffic, state.ledger().overload().isPresent());
+    Labels.setShown(toReplicas, picture.showsDamage() && hasRoomFor(toReplicas));
+    Labels.setShown(toTraffic, state.ledger().overload().isPresent() && hasRoomFor(toTraffic));
     boolean possible = mayReplay.getAsBoolean();
     replay.show(
         i18n,
