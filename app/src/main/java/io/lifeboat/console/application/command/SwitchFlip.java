@@ -56,15 +56,12 @@ public final class SwitchFlip {
     if (now == null) {
       return FORCED_ON;
     }
-    // Without a quorum, only replicas keep reads up, so a click must never forbid them.
-    if (isIdle(name, state) || (name == STALE_READS && lacksQuorum(state))) {
-      return now.position() == FORCED_ON ? AUTO : FORCED_ON;
+    if (now.isForced()) {
+      return AUTO;
     }
-    return switch (now.position()) {
-      case AUTO -> now.on() ? FORCED_OFF : FORCED_ON;
-      case FORCED_ON -> now.computedOn() ? FORCED_OFF : AUTO;
-      case FORCED_OFF -> now.computedOn() || now.on() ? AUTO : FORCED_ON;
-    };
+    // Without a quorum, only replicas keep reads up, so a click must never forbid them.
+    boolean isNeeded = name == STALE_READS && lacksQuorum(state);
+    return isOn(name, state) && !isNeeded ? FORCED_OFF : FORCED_ON;
   }
 
   /** The command for this gateway only, if it cannot be replicated. */

@@ -206,4 +206,15 @@ class SwitchFlipTest {
 
     assertThat(positions.values()).containsOnly(AUTO);
   }
+
+  @ParameterizedTest
+  @MethodSource("policies")
+  void secondClickAlwaysGoesBackToAuto(String name) throws PolicyFaultException {
+    click(DegradeSwitch.READ_ONLY, null);
+    loseQuorumUnder(name);
+
+    assertThat(click(DegradeSwitch.READ_ONLY, null))
+        .extracting(ForceSwitch::position)
+        .containsExactly(AUTO);
+  }
 }
