@@ -5,6 +5,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.command.Explanation;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.storage.datadir.DataDirectory;
 import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.recording.Recordings;
@@ -46,6 +47,7 @@ final class Session implements AutoCloseable {
   private final ConsoleStore operatorStore;
   private final @Nullable TerminalService terminalService;
   private final @Nullable TaskService tasks;
+  private final @Nullable ReferenceThread references;
   private @Nullable Demo demo;
   private @Nullable WindowSelection selection;
   private @Nullable ExerciseSocket socket;
@@ -83,6 +85,10 @@ final class Session implements AutoCloseable {
     this.recording = recording;
     this.drill = drill;
     this.led = led;
+    // A cluster from a checkpoint has a past that no other play can repeat.
+    boolean isRepeatable =
+        cluster instanceof EmbeddedCluster && (led == null || led.from() == null);
+    this.references = drill != null && isRepeatable ? new ReferenceThread(drill) : null;
     this.store = ConsoleStores.of(visibleCluster());
     Cluster operated = led == null ? visibleCluster() : led.exercise().traineeCluster();
     this.operatorStore = led == null ? store : ConsoleStores.of(operated);
@@ -301,6 +307,9 @@ final class Session implements AutoCloseable {
     closeTerminal();
     if (drill != null) {
       drill.close();
+    }
+    if (references != null) {
+      references.close();
     }
     try {
       cluster.close();

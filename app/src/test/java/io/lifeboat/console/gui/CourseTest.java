@@ -404,6 +404,7 @@ class CourseTest extends GuiTest {
     click("attempt-debrief-0");
     await("the debrief", () -> isThere("debrief-total"));
 
+    click("show-debrief-evidence");
     assertThat(firstEvidence()).contains("A dead member has no process");
     assertThat(i18n.text(EvidenceMsg.UNLIKE_NODE_FROZEN))
         .as("the rest of the window")
@@ -413,7 +414,8 @@ class CourseTest extends GuiTest {
   }
 
   private String firstEvidence() throws Exception {
-    return onFx(() -> ((Label) ((VBox) find("debrief-evidence")).getChildren().get(1)).getText());
+    return onFx(
+        () -> ((Label) ((VBox) find("debrief-evidence")).getChildren().getFirst()).getText());
   }
 
   @ParameterizedTest

@@ -296,10 +296,10 @@ class DrillByClicksTest extends GuiTest {
     shot("drill-by-clicks");
     assertThat(onFx(() -> textOf("debrief-account"))).contains("of the requests were served");
     await(
-        "the verdict and the lessons, without scrolling",
-        () ->
-            isInside(find("debrief-verdict"))
-                && bottomOf("debrief-lessons") <= bottomOf("debrief"));
+        "the verdict and what the play cost, without scrolling",
+        () -> isInside(find("debrief-verdict")) && bottomOf("debrief-cost") <= bottomOf("debrief"));
+    assertThat(textOf("debrief-cost-note")).contains("simulated time");
+    String reserveInGoodPlay = textOf("harm-0-2");
     assertThat(textOf("debrief-end"))
         .startsWith("The whole checklist holds. Your last step was “Start n");
     Matcher total = TOTAL.matcher(textOf("debrief-total"));
@@ -329,5 +329,6 @@ class DrillByClicksTest extends GuiTest {
     click("show-drills");
     click("learnt-debrief-the-leader-dies");
     await("the same debrief after a restart", () -> textOf("debrief-total").equals(total.group()));
+    assertThat(textOf("harm-0-2")).isEqualTo(reserveInGoodPlay);
   }
 }

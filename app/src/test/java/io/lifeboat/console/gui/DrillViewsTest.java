@@ -191,7 +191,7 @@ class DrillViewsTest extends GuiTest {
     assertThat(words(find("debrief-lessons")))
         .contains("Cost 3 points", "Well done", "The rule behind it");
     assertThat(textOf("debrief-rule")).startsWith("When followers have heard nothing");
-    assertThat(find("debrief-checklist-margin").getAccessibleText()).contains("(met)");
+    assertThat(textOf("harm-0")).isEqualTo("Time when no node could fail");
     assertThat(isThere("debrief-clients")).isTrue();
     click("show-debrief-timeline");
     awaitFrames();
@@ -199,12 +199,13 @@ class DrillViewsTest extends GuiTest {
         .contains("the leader’s process has died (n1)");
     click("show-debrief-score");
     assertThat(words(find("debrief-score"))).contains("Hints for task ").contains("-3");
+    assertThat(find("debrief-checklist-margin").getAccessibleText()).contains("(met)");
     click("show-debrief-commands");
     shot("drill-debrief-commands");
     assertThat(onFx(() -> ((TextArea) find("debrief-solution")).getText()))
         .as("All of it can be pasted")
         .isEqualTo("lifeboat do start n1");
-    click("show-debrief-effects");
+    click("show-debrief-timeline");
     assertThat(words(find("debrief-effects"))).contains("Start n1: was allowed.");
 
     assertThat(find("debrief-other").isDisabled()).isTrue();
@@ -394,8 +395,8 @@ class DrillViewsTest extends GuiTest {
     assertThat(textOf("debrief-end")).isEqualTo("The drill was ended early.");
     assertThat(textOf("debrief-trainees")).isEqualTo("Team score: Ann, Ben");
     shot("drill-debrief-team");
-    click("show-debrief-tasks");
-    assertThat(words(find("debrief-tasks"))).contains("It never started.");
+    click("show-debrief-score");
+    assertThat(words(find("debrief-score"))).contains("Not started");
     click("debrief-again");
     assertThat(opened).hasSize(2);
     assertThat(opened.get(0)).isEqualTo(opened.get(1));
@@ -406,7 +407,7 @@ class DrillViewsTest extends GuiTest {
     openPane(900, 800);
     begin();
     breakIt();
-    DrillFrame frame = onFx(() -> new DrillFrame(drills, i18n, () -> {}, () -> true, true));
+    DrillFrame frame = onFx(() -> new DrillFrame(drills, i18n, () -> {}, true));
     cluster.submit(new StartNode(NodeId.of(1)));
     session.diagnose(MalfunctionKind.NODE_KILLED, List.of(NodeId.of(1)));
     until("the last task", () -> isThere("drill-task-restore"));

@@ -148,6 +148,15 @@ public sealed interface LogbookCommand extends Command {
   @JsonTypeName("end-drill")
   record EndDrill(DrillEnd reason) implements LogbookCommand {}
 
+  /** The case of the drill that has just ended was played twice more, in simulated time. */
+  @JsonTypeName("reference-plays")
+  record ReferencePlays(PlayOutcome nothing, PlayOutcome good) implements LogbookCommand {
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.INSTRUCTOR;
+    }
+  }
+
   /** The result of the drill that has just ended. It stands even if the rules change. */
   @JsonTypeName("final-score")
   record FinalScore(int points, int of, boolean passed) implements LogbookCommand {

@@ -32,7 +32,7 @@ class AccessRoleTest {
                         renew-certificates switch force-switch choose-level activate-policy
                         set-tolerance note act-on-alarm take-hint diagnose end-drill unfreeze attend'
           INSTRUCTOR | 'rejoin revert heal-all rearm pause-clock resume-clock step-clock set-speed begin-drill begin-malfunction give-cue
-                        housekeeping hold final-score'
+                        housekeeping hold reference-plays final-score'
           """)
   void everyCommandRequiresItsListedRole(AccessRole role, String commands) {
     assertThat(

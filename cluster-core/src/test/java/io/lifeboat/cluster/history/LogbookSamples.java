@@ -1,15 +1,20 @@
 package io.lifeboat.cluster.history;
 
 import io.lifeboat.cluster.command.Actor;
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
+import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.PlayOutcome;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.RequestCounts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** What people said and did, and on whose behalf commands were given. */
 final class LogbookSamples {
@@ -36,6 +41,26 @@ final class LogbookSamples {
             new LogbookCommand.FinalScore(67, 70, true))
         .forEach(command -> facts.add(new Fact.CommandRequested(id, command, null, null)));
     facts.add(new Fact.CommandRequested(id, new KillNode(NodeId.of(1), 0), Actor.INSTRUCTOR, null));
+    facts.add(new Fact.CommandRequested(id, referencePlays(), Actor.SCRIPT, null));
     return facts;
+  }
+
+  private static Command referencePlays() {
+    PlayOutcome.Second second =
+        new PlayOutcome.Second(
+            new RequestCounts(60, 42, 0, 18, 0, 0, 0), 1, Map.of("checkout", 18L));
+    PlayOutcome.Action restore =
+        new PlayOutcome.Action(56_000, new OperatorCommand.RestoreBackup("latest", null));
+    return new LogbookCommand.ReferencePlays(
+        new PlayOutcome(List.of(), 0L, 60, 0, 0, List.of(), List.of("limit"), List.of()),
+        new PlayOutcome(
+            List.of(second),
+            250L,
+            7,
+            0,
+            0,
+            List.of(PlayOutcome.Irreversible.RESTORE),
+            List.of(),
+            List.of(restore)));
   }
 }

@@ -13,11 +13,13 @@ final class ClassAttempt {
 
   private long lastActivity;
   private long activeMicros;
+  private TraineeProgress latest;
 
   ClassAttempt(int round, DrillSession session, Runnable stopRecording) {
     this.round = round;
     this.session = session;
     this.stopRecording = stopRecording;
+    latest = TraineeProgress.at(round, TraineeProgress.Stage.PREPARING);
   }
 
   int round() {
@@ -37,6 +39,9 @@ final class ClassAttempt {
               ? TraineeProgress.Stage.BRIEFING
               : TraineeProgress.Stage.PREPARING);
     }
+    if (progress.end() != null && phase != DrillStatus.Phase.OVER) {
+      return latest; // The result waits for the reference plays.
+    }
     long done =
         progress.response().actions().size()
             + progress.response().diagnoses().size()
@@ -46,10 +51,12 @@ final class ClassAttempt {
       lastActivity = done;
       activeMicros = progress.time().nowMicros();
     }
-    return TraineeProgress.of(
-        round,
-        progress,
-        progress.time().holds().elapsedMicros(activeMicros, progress.time().nowMicros()));
+    latest =
+        TraineeProgress.of(
+            round,
+            progress,
+            progress.time().holds().elapsedMicros(activeMicros, progress.time().nowMicros()));
+    return latest;
   }
 
   /** Ends the drill with the points so far, unless it has ended. */

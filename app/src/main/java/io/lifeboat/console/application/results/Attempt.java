@@ -2,6 +2,7 @@ package io.lifeboat.console.application.results;
 
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.text.PlainLine;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
@@ -9,6 +10,7 @@ import io.lifeboat.console.application.training.drill.debrief.DrillResult;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.trainee.TraineeName;
 import io.lifeboat.console.application.training.drill.trainee.TraineeNames;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -16,10 +18,16 @@ import java.util.stream.Collectors;
  * One run of a drill: a row of the table.
  *
  * @param file the path of its recording, relative to the folder that contains all inputs
+ * @param causes the kinds of faults in a mixed case; empty for other drills
  * @param wasPaused whether the trainee stopped the clock
  * @param isDamaged whether the recording is damaged before the end of the drill
  */
-public record Attempt(String file, DrillResult result, boolean wasPaused, boolean isDamaged) {
+public record Attempt(
+    String file,
+    DrillResult result,
+    boolean wasPaused,
+    boolean isDamaged,
+    List<MalfunctionKind> causes) {
   DrillScore score() {
     return result.score();
   }
@@ -62,6 +70,20 @@ public record Attempt(String file, DrillResult result, boolean wasPaused, boolea
       return messages.get(ResultMsg.TEAM, names());
     }
     return names().isEmpty() ? messages.get(ResultMsg.NO_NAME) : names();
+  }
+
+  /**
+   * Its column in a table. Every seed is another mixed case, so those share one by their causes.
+   */
+  String column(String id) {
+    return causes.isEmpty() ? id : causes.toString();
+  }
+
+  String heading(Messages messages) {
+    return causes.isEmpty()
+        ? title(messages)
+        : messages.get(
+            ResultMsg.MIXED_CAUSES, causes.stream().map(kind -> Text.of(kind.label())).toList());
   }
 
   String title(Messages messages) {

@@ -7,10 +7,12 @@ import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.training.drill.debrief.DrillResult;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -76,7 +78,7 @@ record Grid(
               messages.format(attempt.ending()),
               attempt.file()));
     }
-    boolean hasPartial = attempts.stream().anyMatch(each -> !percent(each).isCertainPass());
+    boolean hasPartial = attempts.stream().anyMatch(each -> !countsInFull(each));
     return new Grid(
         ResultMsg.ATTEMPTS,
         rows,
@@ -89,7 +91,8 @@ record Grid(
     people.stream()
         .flatMap(List::stream)
         .sorted(Comparator.comparing(each -> each.result().date()))
-        .forEach(each -> drills.putIfAbsent(each.score().drill(), each.title(messages)));
+        .forEach(
+            each -> drills.putIfAbsent(each.column(each.score().drill()), each.heading(messages)));
     List<String> header = new ArrayList<>(List.of(messages.get(ResultMsg.COLUMN_NAME)));
     List<String> legend = new ArrayList<>();
     addHeadings(drills, header, legend);
@@ -111,8 +114,9 @@ record Grid(
             .toList();
     for (Attempt each : byDate) {
       // The drill's own title is preferred to the one that it has on call.
-      if (each.caseId().equals(each.score().drill()) || !titles.containsKey(each.caseId())) {
-        titles.put(each.caseId(), each.title(messages));
+      String column = each.column(each.caseId());
+      if (each.caseId().equals(each.score().drill()) || !titles.containsKey(column)) {
+        titles.put(column, each.heading(messages));
       }
     }
     List<String> header =
@@ -126,10 +130,7 @@ record Grid(
       Cases cases = readiness.casesOf(own.getFirst()).orElseThrow();
       List<String> row = new ArrayList<>(List.of(own.getFirst().who(messages)));
       row.add(messages.get(ResultMsg.FIRST_COUNT, cases.passed(), cases.tried()));
-      for (String id : titles.keySet()) {
-        FirstAttempt verdict = cases.verdicts().get(id);
-        row.add(verdict == null ? NONE : messages.get(verdict.label()));
-      }
+      titles.keySet().forEach(column -> row.add(firstAttempt(own, column, cases, messages)));
       rows.add(row);
     }
     return new Grid(ResultMsg.FIRST, rows, column -> column == 1, legend);
@@ -149,7 +150,7 @@ record Grid(
 
   private static String best(List<Attempt> own, String drill, Messages messages) {
     return own.stream()
-        .filter(each -> each.score().drill().equals(drill))
+        .filter(each -> each.column(each.score().drill()).equals(drill))
         .map(Grid::percent)
         .max(Percent.RANK)
         .map(best -> best.format(messages))
@@ -164,5 +165,26 @@ record Grid(
 
   private static Percent percent(Attempt attempt) {
     return new Percent(attempt.score().percent(), countsInFull(attempt), attempt.score().passed());
+  }
+
+  /** A column of mixed cases may hold several, and then counts them. */
+  private static String firstAttempt(
+      List<Attempt> own, String column, Cases cases, Messages messages) {
+    List<FirstAttempt> verdicts =
+        own.stream()
+            .filter(each -> each.column(each.caseId()).equals(column))
+            .map(Attempt::caseId)
+            .distinct()
+            .map(id -> Objects.requireNonNull(cases.verdicts().get(id)))
+            .toList();
+    return switch (verdicts.size()) {
+      case 0 -> NONE;
+      case 1 -> messages.get(verdicts.getFirst().label());
+      default ->
+          messages.get(
+              ResultMsg.FIRST_COUNT,
+              Collections.frequency(verdicts, FirstAttempt.PASSED),
+              verdicts.size());
+    };
   }
 }

@@ -16,12 +16,10 @@ public record Percent(int value, boolean countsInFull, boolean isPassed) {
           .thenComparing(Percent::isPassed)
           .thenComparingInt(Percent::value);
 
-  boolean isCertainPass() {
-    return countsInFull && isPassed;
-  }
-
   public String format(Messages messages) {
-    String percent = messages.get(ResultMsg.SCORE_PERCENT, value);
-    return isCertainPass() ? percent : "(" + percent + ")";
+    if (!countsInFull) {
+      return "(" + messages.get(ResultMsg.SCORE_PERCENT, value) + ")";
+    }
+    return messages.get(isPassed ? ResultMsg.SCORE_PERCENT : ResultMsg.PERCENT_NOT_PASSED, value);
   }
 }

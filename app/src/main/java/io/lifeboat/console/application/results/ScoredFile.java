@@ -12,6 +12,7 @@ import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
+import io.lifeboat.console.application.training.drill.file.Malfunction;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -126,7 +127,13 @@ sealed interface ScoredFile {
             name,
             recorded.result().orElseThrow(),
             wasPaused.get() && progress.drill().isOnCall(),
-            damage != null);
+            damage != null,
+            progress.drill().selectMalfunctions(progress.seed()).stream()
+                .filter(_ -> progress.drill().isMixed())
+                .map(Malfunction::kind)
+                .distinct()
+                .sorted()
+                .toList());
     return new Scored(attempt, progress.time().begunMicros(), commands, damage);
   }
 

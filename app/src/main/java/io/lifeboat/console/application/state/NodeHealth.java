@@ -2,6 +2,10 @@ package io.lifeboat.console.application.state;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.console.application.text.EvidenceMsg;
+import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.Text;
+import java.util.List;
 
 /** The three checks that tell a dead node from a hung or an isolated one. */
 public record NodeHealth(Answer runs, Answer reports, Answer isHeard) {
@@ -13,9 +17,26 @@ public record NodeHealth(Answer runs, Answer reports, Answer isHeard) {
     /** The leader does not listen to itself. */
     IS_LEADER;
 
+    private static final KeysByName<Answer> LABELS =
+        KeysByName.of(Answer.class, EvidenceMsg.class, "check-*");
+
+    public Text label() {
+      return LABELS.text(this);
+    }
+
     private static Answer of(boolean holds) {
       return holds ? YES : NO;
     }
+  }
+
+  /** One check with its result. */
+  public record Check(String id, Text name, Answer answer) {}
+
+  public List<Check> checks() {
+    return List.of(
+        new Check("runs", Text.of(EvidenceMsg.CHECK_RUNS), runs),
+        new Check("reports", Text.of(EvidenceMsg.CHECK_REPORTS), reports),
+        new Check("heard", Text.of(EvidenceMsg.CHECK_HEARD), isHeard));
   }
 
   public static NodeHealth of(ConsoleState state, ObservedNode node) {

@@ -179,6 +179,11 @@ public record TrafficSummary(
     return impatient == null || offered == 0 ? 1 : 1 + impatient.retries() / offered;
   }
 
+  /** The clients' retries per second. */
+  public double clientRetries() {
+    return impatient == null ? 0 : impatient.retries();
+  }
+
   /** Whether retries add enough load to show in a factor with one decimal. */
   public boolean hasRetries() {
     return retryFactor() > 1.05;

@@ -9,8 +9,10 @@ import io.lifeboat.console.application.healing.PlanStep;
 import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.CustomerExperience;
+import io.lifeboat.console.application.state.NodeHealth;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ReplicaChecksum;
+import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.text.Messages;
@@ -50,7 +52,18 @@ final class StatusJson {
             degradation
                 .putObject(kebabCase(degradeSwitch))
                 .put("on", switchState.isTurnedOn())
-                .put("position", kebabCase(switchState.position())));
+                .put("position", kebabCase(switchState.position()))
+                .put("by", switchState.isForced() ? switchState.by() : null)
+                .put("reason", switchState.isForced() ? switchState.reason() : null));
+    if (!engine.isExternal()) {
+      root.putPOJO("links", LinkTrouble.in(state));
+      TrafficSummary.acrossFlips(state)
+          .ifPresent(traffic ->
+              root.putObject("load")
+                  .put("requestsPerSecond", Math.round(traffic.total().offered()))
+                  .put("retriesPerSecond", Math.round(traffic.clientRetries()))
+                  .put("waiting", traffic.waiting()));
+    }
     StatusTable.switchesOn(state).forEach(root.putArray("switchesOn")::add);
     ArrayNode faults = root.put("faultsLocked", state.areFaultsLocked()).putArray("faults");
     state
@@ -102,6 +115,11 @@ final class StatusJson {
           .put("index", node.commitIndex());
     } else {
       row.putNull("role").putNull("term").putNull("index");
+    }
+    if (!state.run().engine().isExternal()) {
+      NodeHealth.of(state, node)
+          .checks()
+          .forEach(check -> row.put(check.id(), kebabCase(check.answer())));
     }
     row.put("checksum", checksum.digits()).put("replica", kebabCase(checksum.standing()));
     row.put("version", state.run().deployment().external().memberVersions().get(node.node()));

@@ -2,16 +2,21 @@ package io.lifeboat.console.application.terminal;
 
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.healing.PlanStep;
 import io.lifeboat.console.application.healing.RecoveryPlan;
 import io.lifeboat.console.application.state.ClockState;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.CustomerExperience;
+import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.ExternalState;
+import io.lifeboat.console.application.state.NodeHealth;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ReplicaChecksum;
+import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.headline.Headline;
+import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.NodeFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
@@ -27,7 +32,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The state of the cluster for a person at a terminal. */
 final class StatusTable {
@@ -76,7 +83,12 @@ final class StatusTable {
     Optional.ofNullable(external.clusterVersion())
         .ifPresent(version -> lines.add(messages.get(TerminalMsg.CLUSTER_VERSION, version)));
     state.storeUse().ifPresent(use -> lines.add(messages.format(use.describe())));
+    if (!state.run().engine().isExternal()) {
+      lines.addAll(describeEvidence(state, messages));
+    }
     lines.add(messages.get(TerminalMsg.DEGRADATION, orNone(degradeSwitches(state))));
+    describeOverrides(state.degradation())
+        .forEach(line -> lines.add("  " + PlainLine.of(messages.format(line))));
     lines.add(messages.get(TerminalMsg.SWITCHES, orNone(switchesOn(state))));
     lines.add(messages.format(describeFaults(state)));
     List<AlarmLine> alarms = state.visibleAlarms().active();
@@ -92,6 +104,67 @@ final class StatusTable {
     lines.addAll(describeCustomers(CustomerExperience.now(state), messages));
     lines.addAll(describePlan(RecoveryPlan.of(state), messages));
     return String.join("\n", lines);
+  }
+
+  /** What the window shows on the node panel, on Links and on Degradation. */
+  private static List<String> describeEvidence(ConsoleState state, Messages messages) {
+    List<String> lines = new ArrayList<>();
+    for (ObservedNode node : state.remainingNodes()) {
+      NodeHealth health = NodeHealth.of(state, node);
+      if (health.checks().stream().anyMatch(check -> check.answer() == NodeHealth.Answer.NO)) {
+        List<Text> checks =
+            health.checks().stream()
+                .map(
+                    check -> Text.of(TerminalMsg.NODE_CHECKS, check.name(), check.answer().label()))
+                .toList();
+        lines.add(
+            node.node().value()
+                + "  "
+                + checks.stream().map(messages::format).collect(Collectors.joining(" · ")));
+      }
+    }
+    List<LinkTrouble> links = LinkTrouble.in(state);
+    lines.add(messages.get(links.isEmpty() ? TerminalMsg.NO_LINK_TROUBLE : TerminalMsg.LINKS));
+    links.forEach(link -> lines.add("  " + messages.format(link.describe())));
+    TrafficSummary.acrossFlips(state)
+        .ifPresent(traffic ->
+            lines.add(
+                messages.get(
+                    TerminalMsg.LOAD,
+                    traffic.total().offered(),
+                    state.workload().enabled() ? state.workload().operationsPerSecond() : 0,
+                    traffic.clientRetries(),
+                    traffic.waiting())));
+    return lines;
+  }
+
+  /** Who has set what, and why. */
+  private static List<Text> describeOverrides(DegradationState degradation) {
+    List<Text> lines = new ArrayList<>();
+    new TreeMap<>(degradation.switches())
+        .forEach((name, now) -> {
+          if (now.isForced()) {
+            lines.add(setBy(EnumNames.kebabCase(name), now.by(), now.reason()));
+          }
+        });
+    DegradationState.LevelState level = degradation.level();
+    if (level != null && level.chosen() != null) {
+      Text name = Text.of(TerminalMsg.LEVEL, EnumNames.kebabCase(level.chosen()));
+      lines.add(setBy(name, level.by(), level.reason()));
+    }
+    DegradationState.PolicyState policy = degradation.policy();
+    if (policy.source() != null && policy.by() != null) {
+      Text name = Text.of(TerminalMsg.POLICY, DegradationFormatter.of(policy.source()));
+      lines.add(setBy(name, policy.by(), null));
+    }
+    return lines;
+  }
+
+  private static Text setBy(Object what, @Nullable String by, @Nullable String reason) {
+    Text line = Text.of(TerminalMsg.SET_BY, what, by == null || by.isBlank() ? NONE : by);
+    return reason == null || reason.isBlank()
+        ? line
+        : Text.of(TerminalMsg.SET_BECAUSE, line, reason);
   }
 
   private static List<String> describeCustomers(List<CustomerExperience> all, Messages messages) {

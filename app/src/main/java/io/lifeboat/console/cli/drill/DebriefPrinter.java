@@ -7,14 +7,18 @@ import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.EvidenceMsg;
+import io.lifeboat.console.application.text.HarmMsg;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ResultMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.debrief.Cost;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.debrief.Lesson;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.Harm;
 import io.lifeboat.console.application.training.drill.trainee.TraineeNames;
 import io.lifeboat.console.application.training.incident.OriginalTimes;
 import io.lifeboat.console.cli.common.CliMsg;
@@ -22,6 +26,8 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Prints the debrief of a drill. */
 record DebriefPrinter(PrintWriter console, Messages messages) {
@@ -57,6 +63,7 @@ record DebriefPrinter(PrintWriter console, Messages messages) {
     TraineeNames.caption(score.attendance()).map(messages::format).ifPresent(console::println);
     console.println(messages.format(DrillFormatter.endReason(score.end())));
     console.println();
+    printCost(debrief.cost());
     printChecklist(score.checklist());
     printClients(debrief);
     List<List<String>> rows = new ArrayList<>();
@@ -73,8 +80,7 @@ record DebriefPrinter(PrintWriter console, Messages messages) {
     for (int i = 0; i < score.lines().size(); i++) {
       console.println(table.get(i) + "   " + messages.format(score.lines().get(i).why()));
     }
-    console.println(
-        table.getLast() + "   " + messages.get(ResultMsg.SCORE_PERCENT, score.percent()));
+    console.println(table.getLast() + "   " + messages.format(DrillFormatter.percent(score)));
     console.println(messages.format(DrillFormatter.verdict(score)));
     Optional.ofNullable(debrief.reasons().decision())
         .map(messages::format)
@@ -88,6 +94,26 @@ record DebriefPrinter(PrintWriter console, Messages messages) {
     }
     OriginalTimes.withComparison(drill, score.times())
         .forEach(line -> console.println("  " + messages.format(line)));
+  }
+
+  private void printCost(Cost cost) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(row(Text.of(HarmMsg.HEADING), cost.harms().getFirst(), Harm.Amount::play));
+    cost.harms().forEach(harm -> rows.add(row(harm.title(), harm, Harm.Amount::text)));
+    List<String> table = Columns.formatTable(rows, column -> column > 0);
+    console.println(table.getFirst());
+    for (int i = 0; i < cost.harms().size(); i++) {
+      String mark = cost.harms().get(i).isOwn() ? "   " + messages.get(HarmMsg.OWN_MARK) : "";
+      console.println(table.get(i + 1) + mark);
+    }
+    Optional.ofNullable(cost.note()).map(messages::format).ifPresent(console::println);
+    console.println();
+  }
+
+  private List<String> row(Text name, Harm harm, Function<Harm.Amount, Text> cell) {
+    return Stream.concat(Stream.of(name), harm.amounts().stream().map(cell))
+        .map(messages::format)
+        .toList();
   }
 
   private void printChecklist(Checklist checklist) {
@@ -107,6 +133,11 @@ record DebriefPrinter(PrintWriter console, Messages messages) {
       printIndented(time + "  " + messages.format(mark.label()));
     }
     console.println();
+    if (!debrief.cost().goodSteps().isEmpty()) {
+      console.println(messages.get(HarmMsg.GOOD));
+      debrief.cost().goodSteps().forEach(step -> printIndented(messages.format(step)));
+      console.println();
+    }
   }
 
   private void printIndented(String line) {

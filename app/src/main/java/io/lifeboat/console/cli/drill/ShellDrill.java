@@ -6,6 +6,7 @@ import io.lifeboat.console.application.files.SocketFile;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.terminal.TerminalClient;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.HarmMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ShellMsg;
@@ -168,6 +169,12 @@ final class ShellDrill {
   }
 
   private int printDebrief(OpenDrill drill) throws InterruptedException {
+    if (isComparing(drill)) {
+      print(Text.of(HarmMsg.COMPARING));
+    }
+    while (!drill.session().await(() -> !isComparing(drill), NEWS_INTERVAL)) {
+      checkInterrupt();
+    }
     if (drill.session().status().score() == null) {
       printProblem(hasEnded(drill) ? drill.tasks().describeEnd() : Text.of(DrillMsg.END_NOT_YET));
       return ExitCode.NOT_KNOWN;
@@ -186,6 +193,10 @@ final class ShellDrill {
       print(Text.of(ShellMsg.RECORDING, recording.toString()));
     }
     return debrief.score().passed() ? ExitCode.HOLDS : ExitCode.BROKEN;
+  }
+
+  private static boolean isComparing(OpenDrill drill) {
+    return drill.session().status().phase() == DrillStatus.Phase.COMPARING;
   }
 
   private static boolean hasEnded(OpenDrill drill) {

@@ -6,7 +6,6 @@ import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.OnCallMsg;
-import io.lifeboat.console.application.training.drill.file.Difficulty;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.play.DrillClock;
 import io.lifeboat.console.application.training.drill.play.DrillController;
@@ -55,7 +54,6 @@ final class DrillUiCoordinator {
   private @Nullable Runnable focusDiagnosis;
   private boolean shown;
   private boolean debriefed;
-  private boolean hasShownDetails;
 
   /** Adds the tab of a trainee or an instructor to the side. */
   DrillUiCoordinator(
@@ -160,18 +158,7 @@ final class DrillUiCoordinator {
           open.run();
           FxThread.later(tasks::focusDiagnosis);
         };
-    frame =
-        new DrillFrame(
-            drills, i18n, open, () -> hidesCluster() || panels.isOnScreen(SideTabs.DRILL), !isLed);
-  }
-
-  /** The level decides, not the fault, so that the details give no answer away. */
-  private void showDetailsIfNeeded() {
-    DrillStatus status = hasShownDetails ? null : drills.status();
-    if (status != null && status.grade() != Difficulty.BASIC) {
-      hasShownDetails = true;
-      display.showDetailsForDrill();
-    }
+    frame = new DrillFrame(drills, i18n, open, !isLed);
   }
 
   /** Whether the window must show nothing of the cluster. */
@@ -274,12 +261,10 @@ final class DrillUiCoordinator {
     if (frame == null) {
       return;
     }
-    showDetailsIfNeeded();
     if (drills.debrief() != null && !debriefed) {
       debriefed = true;
       open(DrillPane.Page.DEBRIEF);
     }
-    // What it says depends on the open page.
     frame.show();
   }
 }

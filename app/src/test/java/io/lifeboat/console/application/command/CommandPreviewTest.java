@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
+import io.lifeboat.cluster.command.PlayOutcome;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ActivatePolicy;
 import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
@@ -57,6 +58,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every preview as a person reads it, in each language, compared with golden files. */
 class CommandPreviewTest {
+  private static final PlayOutcome NO_HARM =
+      new PlayOutcome(List.of(), 0L, 0, 0, 0, List.of(), List.of(), List.of());
   private static final NodeId N1 = NodeId.of(1);
   private static final NodeId N2 = NodeId.of(2);
   private static final NodeId N3 = NodeId.of(3);
@@ -447,6 +450,7 @@ class CommandPreviewTest {
             new LogbookCommand.TakeHint("diagnose", 1),
             new LogbookCommand.Diagnose("leader-killed", List.of(N2)),
             new LogbookCommand.EndDrill(DrillEnd.DONE),
+            new LogbookCommand.ReferencePlays(NO_HARM, NO_HARM),
             new LogbookCommand.FinalScore(67, 70, true),
             new LogbookCommand.Hold(true),
             new LogbookCommand.Attend("Ada", true),

@@ -51,9 +51,17 @@ class ReadinessTest {
     return new Attempt(
         read.file(),
         new DrillResult(
-            was.title(), was.score(), start, was.durationMicros(), was.hints(), missing, false),
+            was.title(),
+            was.score(),
+            was.harms(),
+            start,
+            was.durationMicros(),
+            was.hints(),
+            missing,
+            false),
         read.wasPaused(),
-        read.isDamaged());
+        read.isDamaged(),
+        read.causes());
   }
 
   private static List<FirstAttempt> verdicts(Attempt... attempts) {
@@ -94,7 +102,7 @@ class ReadinessTest {
   @Test
   void passWithHintOrPauseDoesNotCount() throws IOException {
     DrillRun hinted = started("Ada").trainee(new LogbookCommand.TakeHint("diagnose", 1));
-    Attempt paused = new Attempt("paused", on(1, perfect("Bo")).result(), true, false);
+    Attempt paused = new Attempt("paused", on(1, perfect("Bo")).result(), true, false, List.of());
 
     assertThat(verdicts(on(1, finish(hinted)), paused)).containsExactly(HINT, PAUSE);
   }

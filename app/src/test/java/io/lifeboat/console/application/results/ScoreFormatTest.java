@@ -6,19 +6,27 @@ import static io.lifeboat.console.application.training.drill.DrillRecordings.sta
 import static io.lifeboat.console.application.training.drill.DrillRecordings.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRecordings;
 import io.lifeboat.console.application.training.drill.DrillRun;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
+import io.lifeboat.console.application.training.drill.file.Malfunction;
+import io.lifeboat.console.application.training.oncall.OnCall;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -86,7 +94,7 @@ class ScoreFormatTest {
     Percent failed = new Percent(96, true, false);
 
     assertThat(Percent.RANK.compare(new Percent(70, true, true), failed)).isPositive();
-    assertThat(failed.format(ENGLISH)).startsWith("(96");
+    assertThat(failed.format(ENGLISH)).isEqualTo("96 %, not passed");
   }
 
   @Test
@@ -105,7 +113,7 @@ class ScoreFormatTest {
     assertThat(Grid.of(table.attempts(), ENGLISH).getFirst().rows())
         .containsExactly(
             List.of("Name", "Respond to your first alarm"),
-            List.of("Ann", "(" + completed.score().percent() + " %)"),
+            List.of("Ann", completed.score().percent() + " %, not passed"),
             List.of("Ben", "(" + table.attempts().getLast().score().percent() + " %)"));
   }
 
@@ -151,5 +159,44 @@ class ScoreFormatTest {
       assertThat(format.kind().canOverwrite(roster)).isFalse();
       assertThat(format.kind().canOverwrite(folder.resolve("f0.lifeboat"))).isFalse();
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(value = DrillEnd.class, names = "NO_FAULT", mode = EnumSource.Mode.EXCLUDE)
+  void manualListsEveryEnd(DrillEnd end) throws IOException {
+    String written =
+        JsonMappers.tree(ScoreFormat.JSON.render(tableOf(started("Ann").end(end)), ENGLISH))
+            .at("/attempts/0/end")
+            .asString();
+
+    assertThat(Files.readString(Path.of("../docs/reference/reports.md")))
+        .contains("`" + written + "`");
+  }
+
+  @Test
+  void mixedCasesWithTheSameCausesShareColumn() throws IOException {
+    DrillRun[] runs =
+        LongStream.iterate(1, seed -> seed + 1)
+            .mapToObj(seed -> Map.entry(seed, OnCall.MIXED_ON_ATOMIX.draw(seed)))
+            .filter(each ->
+                each.getValue().selectMalfunctions(each.getKey()).stream()
+                    .map(Malfunction::kind)
+                    .toList()
+                    .equals(List.of(MalfunctionKind.LINK_SLOW)))
+            .limit(2)
+            .map(each ->
+                DrillRun.begun(each.getValue().id(), each.getValue().text(), each.getKey())
+                    .trainee(new LogbookCommand.Attend("Ann", true))
+                    .end(DrillEnd.GIVEN_UP))
+            .toArray(DrillRun[]::new);
+
+    List<Grid> grids = Grid.of(tableOf(runs).attempts(), ENGLISH);
+
+    assertThat(grids.getFirst().rows().getFirst())
+        .hasSize(2)
+        .last()
+        .asString()
+        .startsWith("Mixed: ");
+    assertThat(grids.get(1).rows().getLast()).containsExactly("Ann", "0 of 2", "0 of 2");
   }
 }

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.fact.LinkTraffic;
+import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -104,5 +109,71 @@ class StatusOutputTest {
     ConsoleState state = Facts.healthy(3).add(new Fact.NodeRemoved(N3)).state();
     assertThat(table(state).lines()).noneMatch(line -> line.startsWith("n3  "));
     assertThat(json(state).get("nodes").findValuesAsString("node")).containsExactly("n1", "n2");
+  }
+
+  @Test
+  void saysWhoSetSwitchAndWhy() {
+    ConsoleState state =
+        Facts.healthy(3)
+            .add(
+                new Fact.DegradeSwitchChanged(
+                    DegradeSwitch.PAUSE_SCANS,
+                    SwitchPosition.FORCED_ON,
+                    false,
+                    true,
+                    false,
+                    "Ben",
+                    "Incident\n4711",
+                    null,
+                    null))
+            .state();
+
+    assertThat(table(state).lines())
+        .contains("  pause-scans was set by Ben, with the reason “Incident 4711”");
+    assertThat(json(state).at("/degradation/pause-scans/by").asString()).isEqualTo("Ben");
+  }
+
+  @Test
+  void showsWhichCheckOfNodeFails() {
+    ConsoleState state = Facts.healthy(3).killed(3).state();
+
+    assertThat(table(state).lines())
+        .filteredOn(line -> line.contains("process runs"))
+        .containsExactly("n3  process runs: ✕ no · reports status: ✕ no · heard by leader: ✕ no");
+    assertThat(json(state).get("nodes").findValuesAsString("runs"))
+        .containsExactly("yes", "yes", "no");
+  }
+
+  @Test
+  void listsOnlyLinksThatLoseOrDelayMessages() {
+    assertThat(table(Facts.healthy(3).state())).contains("No link loses or delays messages.");
+
+    ConsoleState state =
+        Facts.healthy(3)
+            .add(
+                new Fact.Traffic(
+                    250,
+                    List.of(
+                        new LinkTraffic(
+                            NodeId.of(1),
+                            NodeId.of(2),
+                            Map.of(MessageKind.APPEND, 10L),
+                            0,
+                            900L,
+                            900L),
+                        new LinkTraffic(
+                            NodeId.of(1),
+                            N3,
+                            Map.of(MessageKind.APPEND, 10L),
+                            4,
+                            90_000L,
+                            90_000L))))
+            .state();
+
+    assertThat(table(state).lines())
+        .filteredOn(line -> line.contains("→"))
+        .containsExactly("  n1 → n3 loses 40 %, round trip 90 ms");
+    assertThat(json(state).get("links"))
+        .hasToString("[{\"from\":\"n1\",\"to\":\"n3\",\"lossPercent\":40,\"roundTripMs\":90}]");
   }
 }

@@ -103,8 +103,7 @@ final class CsvReport {
       Text name = DrillFormatter.lineTitle(line);
       add(to, "drill-score-line", formatter.get(DrillMsg.LESSON_LINE, name, rated));
     }
-    String total =
-        formatter.get(DrillMsg.DEBRIEF_TOTAL, score.points(), score.of(), score.percent());
+    String total = formatter.format(DrillFormatter.total(score));
     add(to, score.attendance().isTeam() ? "drill-team-score" : "drill-score", total);
     for (Lesson lesson : Lesson.of(drill.debrief())) {
       String text =

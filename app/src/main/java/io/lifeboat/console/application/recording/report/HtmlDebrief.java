@@ -7,6 +7,7 @@ import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.EvidenceMsg;
+import io.lifeboat.console.application.text.HarmMsg;
 import io.lifeboat.console.application.text.HtmlTable;
 import io.lifeboat.console.application.text.HtmlTable.Cell;
 import io.lifeboat.console.application.text.IncidentMsg;
@@ -16,6 +17,7 @@ import io.lifeboat.console.application.text.ReportMsg;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.text.Translated;
+import io.lifeboat.console.application.training.drill.debrief.Cost;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.debrief.DrillResult;
@@ -24,6 +26,7 @@ import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.Harm;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.trainee.TraineeNames;
 import io.lifeboat.console.application.training.incident.Incident;
@@ -32,12 +35,15 @@ import io.lifeboat.console.application.training.incident.OriginalTimes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The debrief of a drill, which is printed on separate pages of a report. */
 record HtmlDebrief(
     Header header,
+    CostTable cost,
     MessageKey checklistHeading,
     List<Item> checklist,
     @Nullable ClientsSvg clients,
@@ -76,6 +82,10 @@ record HtmlDebrief(
       Text percent,
       Text points) {}
 
+  record CostTable(MessageKey heading, List<Text> plays, List<HarmRow> rows, List<Text> notes) {}
+
+  record HarmRow(Text name, List<Cell> amounts, List<Text> marks) {}
+
   record Item(String style, Text state, Text name, Text detail) {}
 
   record Advice(String style, Text heading, Text text, String source) {}
@@ -98,6 +108,7 @@ record HtmlDebrief(
     boolean lostPoints = lessons.stream().anyMatch(each -> each.kind() == Lesson.Kind.MISSED);
     return new HtmlDebrief(
         header(report, messages),
+        cost(debrief.cost()),
         ChecklistMsg.HEADING,
         debrief.score().checklist().items().stream().map(HtmlDebrief::item).toList(),
         ClientsSvg.of(debrief),
@@ -154,7 +165,31 @@ record HtmlDebrief(
         lines,
         score.attendance().isTeam() ? ReportMsg.DEBRIEF_TEAM_SCORE : ReportMsg.DEBRIEF_SCORE,
         Text.of(ResultMsg.SCORE_PERCENT, score.percent()),
-        ReportFormatter.points(score.points(), score.of()));
+        score.end() == null || score.passed()
+            ? ReportFormatter.points(score.points(), score.of())
+            : Text.of(DrillMsg.DEBRIEF_TOTAL_FAILED, score.points(), score.of()));
+  }
+
+  private static CostTable cost(Cost cost) {
+    List<Text> notes = new ArrayList<>(Stream.ofNullable(cost.note()).toList());
+    if (!cost.goodSteps().isEmpty()) {
+      notes.add(Text.of(DrillMsg.LESSON_LINE, Text.of(HarmMsg.GOOD), cost.goodSteps()));
+    }
+    return new CostTable(
+        HarmMsg.HEADING,
+        cost.harms().getFirst().amounts().stream().map(Harm.Amount::play).toList(),
+        cost.harms().stream().map(HtmlDebrief::row).toList(),
+        notes);
+  }
+
+  private static HarmRow row(Harm harm) {
+    String own = harm.isOwn() ? "own" : "trainee";
+    return new HarmRow(
+        harm.title(),
+        harm.amounts().stream()
+            .map(each -> new Cell(each.isTrainee() ? own : "", each.text()))
+            .toList(),
+        harm.isOwn() ? List.of(Text.of(HarmMsg.OWN_MARK)) : List.of());
   }
 
   private static Item item(Checklist.Item item) {
@@ -188,7 +223,10 @@ record HtmlDebrief(
       DrillTask task = state.task();
       if (line.kind() == DrillScore.Kind.TASK && task.id().equals(line.subject())) {
         boolean isMissed = state.stage() == TaskState.Stage.MISSED;
-        List<?> notes = isMissed ? List.of(reason, task.notMet()) : List.of(reason);
+        List<?> notes =
+            Stream.of(reason, isMissed ? task.notMet() : null, debrief.figures().get(task.id()))
+                .filter(Objects::nonNull)
+                .toList();
         return new ScoreLine(name, task.cue().words(), notes, points);
       }
     }

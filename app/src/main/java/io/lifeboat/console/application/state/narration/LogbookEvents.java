@@ -52,7 +52,7 @@ public final class LogbookEvents {
       case TakeHint _ -> event(Severity.NORMAL, title, LogbookMsg.HINT_WHY);
       case Diagnose _ -> event(Severity.NORMAL, title, LogbookMsg.DIAGNOSIS_WHY);
       case EndDrill _ -> event(Severity.NOTICE, title, LogbookMsg.DRILL_ENDED_WHY);
-      case LogbookCommand.FinalScore _ -> null;
+      case LogbookCommand.FinalScore _, LogbookCommand.ReferencePlays _ -> null;
       case LogbookCommand.Hold _ -> event(Severity.NOTICE, title, LogbookMsg.HOLD_WHY);
       case LogbookCommand.Attend _ -> event(Severity.NORMAL, title, LogbookMsg.ATTEND_WHY);
       case Housekeeping _ -> event(Severity.NORMAL, title, LogbookMsg.CHECKPOINT_WHY);
@@ -96,6 +96,7 @@ public final class LogbookEvents {
       case LogbookCommand.Attend c ->
           Text.of(c.present() ? LogbookMsg.ATTEND_BEGINS : LogbookMsg.ATTEND_ENDS, c.name());
       case EndDrill c -> DRILL_ENDS.text(c.reason());
+      case LogbookCommand.ReferencePlays _ -> Text.of(LogbookMsg.REFERENCE_PLAYS);
       case LogbookCommand.FinalScore c -> Text.of(LogbookMsg.FINAL_SCORE, c.points(), c.of());
     };
   }

@@ -48,6 +48,7 @@ final class AnswerRedactor {
         status.obstacle(),
         status.end(),
         status.points(),
+        status.comparedPercent(),
         null);
   }
 

@@ -158,15 +158,10 @@ public final class ExerciseSocket implements AutoCloseable {
         each.send(JoinJson.write(new JoinMessage.Standing(status, report, drillStatus)));
       }
     }
-    if (drill != null
-        && drillStatus != null
-        && drillStatus.phase() == DrillStatus.Phase.OVER
-        && debrief == null) {
-      var progress = drill.reducer().progress();
-      if (progress != null) {
-        debrief = JoinJson.write(new JoinMessage.Debriefed(Debrief.of(drill.reducer(), progress)));
-        broadcast(debrief);
-      }
+    Debrief ready = drill == null || debrief != null ? null : drill.debrief().orElse(null);
+    if (ready != null) {
+      debrief = JoinJson.write(new JoinMessage.Debriefed(ready));
+      broadcast(debrief);
     }
   }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CureRunner implements FactListener {
   /** Leaves time for the alarms that tasks wait for. */
-  private static final long REACTION_MS = 5_000;
+  private static final long ALARMS_MS = 5_000;
 
   /** Lets the facts about one step arrive before the next chooses its nodes. */
   private static final long PAUSE_MS = 1_000;
@@ -40,6 +40,7 @@ public final class CureRunner implements FactListener {
   private final Cluster cluster;
   private final StepExecutor executor;
   private final List<CureStep> steps;
+  private final long reactionMs;
   private final List<StepResult> started = new ArrayList<>();
   private List<CompletableFuture<Outcome>> underWay = List.of();
   private long freeMs;
@@ -48,7 +49,13 @@ public final class CureRunner implements FactListener {
   /** What the current call of {@link #act} has received. */
   private @Nullable DrillProgress current;
 
-  public CureRunner(Cluster cluster, Drill drill, long seed, List<CureStep> cure) {
+  /**
+   * Starts nothing yet.
+   *
+   * @param reactionMs how long each step waits once it is due
+   */
+  public CureRunner(Cluster cluster, Drill drill, long seed, List<CureStep> cure, long reactionMs) {
+    this.reactionMs = reactionMs;
     this.cluster = cluster;
     executor = new StepExecutor(seed);
     List<Malfunction> drawn = drill.selectMalfunctions(seed);
@@ -97,7 +104,9 @@ public final class CureRunner implements FactListener {
     @Override
     public boolean isReady(int index, long waitedMs) {
       synchronized (executor) {
-        return waitedMs >= MAX_WAIT_MS || actionsOf(index).allMatch(executor::isReady);
+        return waitedMs >= reactionMs
+            && (waitedMs >= reactionMs + MAX_WAIT_MS
+                || actionsOf(index).allMatch(executor::isReady));
       }
     }
 
@@ -142,7 +151,7 @@ public final class CureRunner implements FactListener {
     if (atMs == null && step.task() == null) {
       boolean followsPrevious =
           !started.isEmpty() && step.malfunction() == null && step.onFaulty().isEmpty();
-      return followsPrevious || PlayTime.haveLasted(progress, step::isFor, REACTION_MS);
+      return followsPrevious || PlayTime.haveLasted(progress, step::isFor, ALARMS_MS);
     }
     return (atMs == null || PlayTime.nowMs(progress) >= atMs)
         && progress.tasks().stream()

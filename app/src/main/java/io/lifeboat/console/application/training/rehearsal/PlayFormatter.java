@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Describes a play for the drill's author. */
 public final class PlayFormatter {
@@ -63,11 +64,15 @@ public final class PlayFormatter {
                 .toList()),
         new Section(RehearsalMsg.ALARMS, alarms(play.reducer(), progress)),
         new Section(RehearsalMsg.STEPS, play.steps().stream().map(StepResult::describe).toList()),
-        new Section(RehearsalMsg.CLIENTS, Debrief.of(play.reducer(), progress).account()),
+        new Section(RehearsalMsg.CLIENTS, clients(Debrief.of(play.reducer(), progress))),
         new Section(
             RehearsalMsg.CHECKLIST,
             play.score().checklist().items().stream().map(Checklist.Item::describe).toList()),
         new Section(RehearsalMsg.POINTS_LOST, pointsLost(play)));
+  }
+
+  private static List<Text> clients(Debrief debrief) {
+    return Stream.concat(debrief.figures().values().stream(), debrief.account().stream()).toList();
   }
 
   /** Each alarm when it first came, and the tasks whose alarm never did. */

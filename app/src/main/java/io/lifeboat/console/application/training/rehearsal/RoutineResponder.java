@@ -23,12 +23,14 @@ final class RoutineResponder {
 
   private final Cluster cluster;
   private final DrillSession session;
+  private final long reactionMs;
   private final Set<Integer> diagnosed = new HashSet<>();
   private CompletableFuture<Outcome> comparison =
       CompletableFuture.completedFuture(Outcome.Ok.PLAIN);
   private long nextRoundMs;
 
-  RoutineResponder(Cluster cluster, DrillSession session) {
+  RoutineResponder(Cluster cluster, DrillSession session, long reactionMs) {
+    this.reactionMs = reactionMs;
     this.cluster = cluster;
     this.session = session;
   }
@@ -63,14 +65,14 @@ final class RoutineResponder {
   }
 
   /** Without a task, a diagnosis is only needed to have another team repair the malfunction. */
-  private static boolean isDiagnosisDue(StartedMalfunction started, DrillProgress progress) {
+  private boolean isDiagnosisDue(StartedMalfunction started, DrillProgress progress) {
     List<TaskState> questions =
         progress.tasks().stream()
             .filter(task ->
                 task.task().standard() instanceof Standard.Diagnose asked
                     && (asked.kind() == null || asked.kind() == started.kind()))
             .toList();
-    return PlayTime.sinceMs(progress, started.atMicros()) >= ROUND_MS
+    return PlayTime.sinceMs(progress, started.atMicros()) >= ROUND_MS + reactionMs
         && (questions.isEmpty()
             ? progress.drill().selectMalfunctions(progress.seed()).stream()
                 .anyMatch(each -> each.kind() == started.kind() && each.repairedAfterMs() > 0)

@@ -31,8 +31,7 @@ public final class Display {
   private final BooleanProperty presenting = new SimpleBooleanProperty(this, "presenting");
   private final BooleanProperty reduceMotion = new SimpleBooleanProperty(this, "reduceMotion");
   private final BooleanProperty details = new SimpleBooleanProperty(this, "details");
-  private final BooleanProperty detailsForDrill = new SimpleBooleanProperty(this, "drillDetails");
-  private final BooleanBinding showsDetails = details.or(detailsForDrill).or(presenting);
+  private final BooleanBinding showsDetails = details.or(presenting);
   private final ObservableSet<String> openedPages = FXCollections.observableSet(new HashSet<>());
   private final BooleanProperty absoluteTime =
       new SimpleBooleanProperty(this, "absoluteTime", true);
@@ -144,12 +143,6 @@ public final class Display {
 
   public void chooseDetails(boolean on) {
     details.set(on);
-    detailsForDrill.set(false);
-  }
-
-  /** Shows the details until the user hides them, without changing the kept choice. */
-  public void showDetailsForDrill() {
-    detailsForDrill.set(true);
   }
 
   /** Whether to show what only an expert reads. On the stage, captions rely on it. */

@@ -40,7 +40,6 @@ public final class ClusterPage extends BorderPane {
   /** What one chip of a fault needs. */
   private static final double CHIP_ROOM = 150;
 
-
   private final I18n i18n;
   private final RingView picture;
   private final FaultStrip strip;

@@ -1,8 +1,5 @@
 package io.lifeboat.console.ui.pages.drills;
 
-import static io.lifeboat.console.ui.kit.theme.Pixels.snap;
-
-import io.lifeboat.console.application.state.clients.ServiceHistory;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
@@ -10,7 +7,6 @@ import io.lifeboat.console.application.training.drill.debrief.Debrief.Lane;
 import io.lifeboat.console.application.training.drill.debrief.Debrief.Mark;
 import io.lifeboat.console.application.training.drill.debrief.Debrief.Seen;
 import io.lifeboat.console.application.training.drill.debrief.Debrief.Span;
-import io.lifeboat.console.ui.dock.clients.ServicePlot;
 import io.lifeboat.console.ui.kit.control.HoverCard;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.theme.Appearance;
@@ -21,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
-import javafx.geometry.Orientation;
 import javafx.geometry.VPos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.canvas.Canvas;
@@ -32,25 +27,16 @@ import javafx.scene.text.TextAlignment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws what clients got, the trainee's observations and actions, and the actual faults, on one
- * time axis. Items have hover texts and accessible descriptions.
+ * Draws the trainee's observations and actions, and the actual faults, on one time axis. Items have
+ * hover texts and accessible descriptions.
  */
 final class DebriefCanvas extends Pane {
   private static final double LABELS = 120;
   private static final double EDGE = 14;
   private static final double ROW = 22;
-  private static final double CLIENTS = 120;
-  private static final double CLIENTS_ALONE = 152;
-  private static final double SCALE_LABELS = 64;
-  private static final double AXIS = 22;
   private static final double GAP = 12;
   private static final double NEAR = 7;
   private static final double PX = 13;
-  private static final int WORD_ROWS = 8;
-  private static final int MAX_TICKS = 8;
-  private static final long SECOND = 1_000_000;
-  private static final long[] STEPS = {1, 2, 5, 10, 20, 30, 60, 120, 300, 600};
-
   private static final Map<Seen, DrillMsg> SEEN =
       Map.of(
           Seen.ALARM,
@@ -74,24 +60,19 @@ final class DebriefCanvas extends Pane {
 
   private final I18n i18n;
   private final Appearance appearance;
-  private final boolean hasLanes;
+
   private final Canvas canvas = new Canvas();
   private final HoverCard card = new HoverCard();
   private final List<HoverArea> spots = new ArrayList<>();
   private @Nullable Debrief shown;
-  private @Nullable ServicePlot plot;
 
   /** An area with a hover text. */
   private record HoverArea(double x0, double x1, double y0, double y1, String words) {}
 
-  /**
-   * @param hasLanes false for the clients' chart alone
-   */
-  DebriefCanvas(I18n i18n, Appearance appearance, boolean hasLanes) {
-    this.hasLanes = hasLanes;
+  DebriefCanvas(I18n i18n, Appearance appearance) {
     this.i18n = i18n;
     this.appearance = appearance;
-    setId(hasLanes ? "debrief-picture" : "debrief-clients");
+    setId("debrief-picture");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setFocusTraversable(true);
     getStyleClass().add("debrief-picture");
@@ -109,16 +90,10 @@ final class DebriefCanvas extends Pane {
     paint();
   }
 
-  /** The words of the marks wrap, so the height depends on the width. */
-  @Override
-  public Orientation getContentBias() {
-    return Orientation.HORIZONTAL;
-  }
-
   @Override
   protected double computePrefHeight(double width) {
     Debrief debrief = shown;
-    return debrief == null ? 0 : height(debrief, plot(debrief, width < 0 ? getWidth() : width));
+    return debrief == null ? 0 : height(debrief);
   }
 
   @Override
@@ -134,49 +109,9 @@ final class DebriefCanvas extends Pane {
     return ROW * scale();
   }
 
-  private double left() {
-    return (hasLanes ? LABELS : SCALE_LABELS) * scale();
-  }
-
-  private double xOnClock(Debrief debrief, double width, long elapsedMicros) {
-    long length = Math.max(1, debrief.elapsedMicros(debrief.toMicros()));
-    return left() + (width - EDGE - left()) * elapsedMicros / length;
-  }
-
-  /** Null if the lanes are shown and there were no requests. */
-  private @Nullable ServicePlot plot(Debrief debrief, double width) {
-    ServiceHistory clients = debrief.clients();
-    if (hasLanes && clients.bars().isEmpty()) {
-      return null;
-    }
-    return new ServicePlot(
-        clients,
-        clients.scale(),
-        at -> xOnClock(debrief, width, debrief.elapsedMicros(at)),
-        WORD_ROWS,
-        i18n,
-        appearance.theme().palette(),
-        Fonts.of(PX * 0.86 * scale()));
-  }
-
-  /** Where the bars of the clients' chart stand. */
-  private double barsBottom() {
-    return (hasLanes ? CLIENTS : CLIENTS_ALONE) * scale() - GAP;
-  }
-
-  /** Without lanes, the time axis comes between the bars and the words. */
-  private double wordsTop() {
-    return barsBottom() + ServicePlot.FOOT + (hasLanes ? 2 : AXIS * scale());
-  }
-
-  private double clientsHeight(@Nullable ServicePlot clients) {
-    return clients == null ? 0 : wordsTop() + clients.wordsHeight() + GAP / 2;
-  }
-
-  private double height(Debrief debrief, @Nullable ServicePlot clients) {
+  private double height(Debrief debrief) {
     int rows = SEEN.size() + malfunctionRowCount(debrief) + 2;
-    double lanes = rows * rowHeight() + GAP + 2 * rowHeight() * 0.8 + AXIS * scale();
-    return Math.ceil(clientsHeight(clients) + (hasLanes ? lanes : 0));
+    return Math.ceil(rows * rowHeight() + GAP + 2 * rowHeight() * 0.8 + DrillAxis.HEIGHT * scale());
   }
 
   /** Overlapping malfunctions are drawn below each other. */
@@ -191,9 +126,7 @@ final class DebriefCanvas extends Pane {
     if (debrief == null || getWidth() <= LABELS + EDGE) {
       return;
     }
-    ServicePlot clients = plot(debrief, getWidth());
-    plot = clients;
-    double height = height(debrief, clients);
+    double height = height(debrief);
     canvas.setWidth(getWidth());
     canvas.setHeight(height);
     spots.clear();
@@ -203,20 +136,12 @@ final class DebriefCanvas extends Pane {
     g.fillRect(0, 0, getWidth(), height);
     g.setFont(Fonts.of(PX * 0.86 * scale()));
     g.setTextBaseline(VPos.CENTER);
-    PaintPass painting = new PaintPass(g, palette, debrief);
-    if (clients != null) {
-      painting.drawClients(clients);
-    }
-    if (hasLanes) {
-      paintLanes(painting);
-    } else {
-      painting.drawAxis(barsBottom() + ServicePlot.FOOT);
-    }
+    paintLanes(new PaintPass(g, palette, debrief));
     setAccessibleText(describe(debrief));
   }
 
   private void paintLanes(PaintPass painting) {
-    double y = painting.drawHeading(clientsHeight(plot), DrillMsg.BAND_SEEN);
+    double y = painting.drawHeading(0, DrillMsg.BAND_SEEN);
     for (Seen kind : Seen.values()) {
       y = SEEN.containsKey(kind) ? painting.drawMarks(y, kind) : y;
     }
@@ -230,9 +155,6 @@ final class DebriefCanvas extends Pane {
 
   private String describe(Debrief debrief) {
     StringJoiner all = new StringJoiner(" ");
-    if (plot != null) {
-      all.add(plot.describeAll() + "\n");
-    }
     for (Span span : debrief.truth()) {
       if (span.lane() == Lane.BROKEN) {
         all.add(formatTime(debrief, span.fromMicros()) + " " + i18n.text(span.words()) + ".");
@@ -253,9 +175,6 @@ final class DebriefCanvas extends Pane {
     spots.stream()
         .filter(spot -> x >= spot.x0 && x <= spot.x1 && y >= spot.y0 && y <= spot.y1)
         .forEach(spot -> words.add(spot.words));
-    if (plot != null && y < clientsHeight(plot)) {
-      plot.describeAt(x, y).lines().forEach(words::add);
-    }
     if (words.length() == 0) {
       card.hide();
     } else {
@@ -267,7 +186,7 @@ final class DebriefCanvas extends Pane {
     private final GraphicsContext g;
     private final Palette palette;
     private final Debrief debrief;
-    private final double left = left();
+    private final double left = LABELS * scale();
     private final double right = getWidth() - EDGE;
 
     PaintPass(GraphicsContext g, Palette palette, Debrief debrief) {
@@ -277,14 +196,11 @@ final class DebriefCanvas extends Pane {
     }
 
     private double x(long micros) {
-      return xOnClock(debrief, getWidth(), debrief.elapsedMicros(micros));
+      return axis().x(debrief.elapsedMicros(micros));
     }
 
-    void drawClients(ServicePlot clients) {
-      double top = drawHeading(0, DrillMsg.BAND_CLIENTS);
-      clients.draw(g, top, barsBottom());
-      clients.drawLegend(g, LABELS * scale(), right, top / 2);
-      clients.drawWords(g, wordsTop());
+    private DrillAxis axis() {
+      return new DrillAxis(left, right, debrief.elapsedMicros(debrief.toMicros()));
     }
 
     /** A hold takes no time on the drill's clock, so it is a line. */
@@ -295,8 +211,8 @@ final class DebriefCanvas extends Pane {
       for (Mark hold : debrief.seen()) {
         if (hold.kind() == Seen.HOLD) {
           double x = x(hold.atMicros());
-          g.strokeLine(x, clientsHeight(plot) + rowHeight() * 0.8, x, bottom);
-          g.fillText(i18n.text(DrillMsg.MARK_HOLD), x, clientsHeight(plot) + rowHeight() * 0.4);
+          g.strokeLine(x, rowHeight() * 0.8, x, bottom);
+          g.fillText(i18n.text(DrillMsg.MARK_HOLD), x, rowHeight() * 0.4);
           spots.add(new HoverArea(x - NEAR, x + NEAR, 0, bottom, i18n.text(hold.words())));
         }
       }
@@ -411,23 +327,7 @@ final class DebriefCanvas extends Pane {
     }
 
     void drawAxis(double y) {
-      long seconds = debrief.elapsedMicros(debrief.toMicros()) / SECOND;
-      long step = STEPS[STEPS.length - 1];
-      for (long each : STEPS) {
-        if (seconds / each <= MAX_TICKS) {
-          step = each;
-          break;
-        }
-      }
-      g.setFill(palette.muted());
-      g.setTextAlign(TextAlignment.CENTER);
-      for (long at = 0; at <= seconds; at += step) {
-        double x = xOnClock(debrief, getWidth(), at * SECOND);
-        g.setStroke(palette.faint());
-        g.setLineWidth(1);
-        g.strokeLine(snap(x), Math.min(y, clientsHeight(plot) + rowHeight() * 0.8), snap(x), y + 4);
-        g.fillText(ElapsedTimeFormatter.minutes(at * SECOND), x, y + 13 * scale());
-      }
+      axis().draw(g, palette, rowHeight() * 0.8, y);
     }
   }
 }

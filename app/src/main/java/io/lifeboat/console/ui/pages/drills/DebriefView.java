@@ -2,11 +2,13 @@ package io.lifeboat.console.ui.pages.drills;
 
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.console.application.results.Achievements;
+import io.lifeboat.console.application.state.clients.ServiceHistory;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.CourseMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.EvidenceMsg;
+import io.lifeboat.console.application.text.HarmMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.OnCallMsg;
@@ -16,10 +18,8 @@ import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.debrief.Lesson;
 import io.lifeboat.console.application.training.drill.debrief.Reasons;
 import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.play.DrillController;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
-import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.trainee.TraineeNames;
 import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.application.training.incident.IncidentParser;
@@ -44,7 +44,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -52,11 +51,12 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The debrief of a finished drill. It opens with three lessons, the checklist and the clients'
- * chart. The timeline, the score, the tasks and the actions are further tabs.
+ * The debrief of a finished drill. It opens with what the play cost, the clients' charts and three
+ * lessons. The points, the evidence and the timeline are further tabs.
  */
 final class DebriefView extends BorderPane {
   private static final String RESULT = "debrief-result";
+  private static final String EVIDENCE = "debrief-evidence";
   private static final String SOLUTION = "debrief-commands";
   private static final String INCIDENT = "debrief-incident";
 
@@ -70,20 +70,23 @@ final class DebriefView extends BorderPane {
   private final VBox incident = Boxes.column("drill-tasks");
   private final Label total = Labels.wrapping("drill-total");
   private final Label account = Labels.wrapping();
-  private final GridPane score = new GridPane();
+  private final PointsView score;
+  private final CostView cost;
   private final VBox times = new VBox();
-  private final VBox tasks = Boxes.column("drill-tasks");
+
   private final VBox effects = Boxes.column("drill-tasks");
   private final TextArea solution = new TextArea();
   private final BorderPane solutionTab = new BorderPane(solution);
   private final TabGroup details = new TabGroup("debrief");
   private final ScrollPane incidentTab = wrapInScrollPane(incident);
-  private final VBox evidence = Boxes.column("lesson");
+  private final VBox evidence = Boxes.column("drill-tasks");
+  private final ScrollPane evidenceTab = wrapInScrollPane(evidence);
   private final HBox lessons = new HBox();
   private final Label empty;
   private final VBox content;
   private final DebriefCanvas picture;
-  private final DebriefCanvas clients;
+  private final PlayCanvas clients;
+  private final PlayCanvas goodClients;
   private final ChecklistView checklist;
   private final ActionButton again;
   private final ActionButton other;
@@ -110,16 +113,16 @@ final class DebriefView extends BorderPane {
     incident.setId("debrief-story");
     total.setId("debrief-total");
     account.setId("debrief-account");
-    score.setId("debrief-score");
-    score.getStyleClass().add("debrief-score");
-    tasks.setId("debrief-tasks");
+    score = new PointsView(i18n);
+    cost = new CostView(i18n);
     effects.setId("debrief-effects");
     evidence.setId("debrief-evidence");
     lessons.setId("debrief-lessons");
     empty = Labels.bound(i18n.bind(DrillMsg.DEBRIEF_EMPTY), "empty-words");
     empty.setId("debrief-empty");
-    picture = new DebriefCanvas(i18n, appearance, true);
-    clients = new DebriefCanvas(i18n, appearance, false);
+    picture = new DebriefCanvas(i18n, appearance);
+    clients = new PlayCanvas("debrief-clients", i18n, appearance);
+    goodClients = new PlayCanvas("debrief-good-clients", i18n, appearance);
     checklist =
         new ChecklistView(
             "debrief-checklist",
@@ -138,12 +141,18 @@ final class DebriefView extends BorderPane {
     HBox head = Boxes.row("page-head", words, total, tools);
     head.setMinHeight(USE_PREF_SIZE);
     lessons.setMinHeight(USE_PREF_SIZE);
-    details.add(RESULT, i18n.bind(DrillMsg.TAB_RESULT), createResultTab());
     details.add(
-        "debrief-timeline", i18n.bind(DrillMsg.TAB_TIMELINE), wrapInScrollPane(picture, times));
-    details.add("debrief-score", i18n.bind(DrillMsg.TAB_SCORE), wrapInScrollPane(score));
-    details.add("debrief-tasks", i18n.bind(DrillMsg.TAB_TASKS), wrapInScrollPane(tasks));
-    details.add("debrief-effects", i18n.bind(DrillMsg.TAB_EFFECTS), wrapInScrollPane(effects));
+        RESULT,
+        i18n.bind(DrillMsg.TAB_RESULT),
+        wrapInScrollPane(cost, new VBox(4, clients, account, goodClients), lessons));
+    details.add(
+        "debrief-score",
+        i18n.bind(DrillMsg.TAB_SCORE),
+        wrapInScrollPane(Boxes.row("debrief-result", checklist, Boxes.stretched(score))));
+    details.add(
+        "debrief-timeline",
+        i18n.bind(DrillMsg.TAB_TIMELINE),
+        wrapInScrollPane(picture, times, effects));
     solution.setId("debrief-solution");
     solution.setEditable(false);
     solution.setWrapText(true);
@@ -159,12 +168,6 @@ final class DebriefView extends BorderPane {
     setCenter(new StackPane(empty, content));
     i18n.languageProperty().addListener((o, was, is) -> render());
     render();
-  }
-
-  private ScrollPane createResultTab() {
-    VBox chart = Boxes.stretched(new VBox(4, clients, account));
-    chart.setPrefWidth(720);
-    return wrapInScrollPane(lessons, Boxes.row("debrief-result", checklist, chart), evidence);
   }
 
   private static ScrollPane wrapInScrollPane(Node... parts) {
@@ -231,17 +234,15 @@ final class DebriefView extends BorderPane {
     verdict.setText(i18n.text(DrillFormatter.verdict(sum)));
     Labels.setTroubled(verdict, !sum.passed());
     Labels.setTroubled(total, !sum.passed());
-    total.setText(i18n.text(DrillMsg.DEBRIEF_TOTAL, sum.points(), sum.of(), sum.percent()));
+    total.setText(i18n.text(DrillFormatter.total(sum)));
     Labels.showOrHide(
         account, i18n, debrief.account().stream().reduce(Wording::joinSentences).orElse(null));
     picture.show(debrief);
-    clients.show(debrief);
+    cost.show(debrief.cost());
+    showClients(debrief);
     checklist.show(sum.checklist(), state -> true);
-    showScore(sum, debrief.drill());
-    tasks
-        .getChildren()
-        .setAll(
-            debrief.tasks().stream().map(each -> createTaskView(each, debrief.drill())).toList());
+    score.show(debrief);
+    showTimes(sum, debrief.drill());
     showSolution(debrief.solution());
     showIncident(debrief.drill());
     List<Node> did = new ArrayList<>();
@@ -255,6 +256,7 @@ final class DebriefView extends BorderPane {
                       ? DrillMsg.DEBRIEF_NOTHING_OBSERVED
                       : DrillMsg.DEBRIEF_NO_ACTIONS)));
     }
+    did.addFirst(Labels.of(i18n.text(DrillMsg.TAB_EFFECTS), "lesson-heading"));
     effects.getChildren().setAll(did);
     lessons
         .getChildren()
@@ -265,16 +267,32 @@ final class DebriefView extends BorderPane {
     showTools();
   }
 
+  private void showClients(Debrief debrief) {
+    ServiceHistory own = debrief.clients();
+    ServiceHistory good = debrief.cost().good();
+    long length =
+        Math.max(debrief.elapsedMicros(debrief.toMicros()), good == null ? 0 : good.toMicros());
+    double scale = Math.max(own.scale(), good == null ? 0 : good.scale());
+    clients.show(
+        new PlayCanvas.Chart(
+            Text.of(DrillMsg.BAND_CLIENTS), own, debrief::elapsedMicros, length, scale));
+    Labels.setShown(goodClients, good != null);
+    if (good != null) {
+      goodClients.show(
+          new PlayCanvas.Chart(Text.of(HarmMsg.GOOD_CLIENTS), good, at -> at, length, scale));
+    }
+  }
+
   private void showEvidence(Reasons reasons) {
     List<Text> lines = reasons.evidence();
-    evidence.getChildren().setAll(Labels.of(i18n.text(EvidenceMsg.HEADING), "lesson-heading"));
+    evidence.getChildren().clear();
     lines.forEach(line -> evidence.getChildren().add(Labels.of(i18n.text(line))));
     if (!reasons.transcript().isEmpty()) {
       evidence
           .getChildren()
           .add(Labels.of(String.join("\n", reasons.transcript()), "command-line"));
     }
-    Labels.setShown(evidence, !lines.isEmpty());
+    setTab(EVIDENCE, EvidenceMsg.HEADING, evidenceTab, !lines.isEmpty());
   }
 
   private void showSolution(List<String> lines) {
@@ -372,29 +390,7 @@ final class DebriefView extends BorderPane {
     return card;
   }
 
-  private void showScore(DrillScore sum, Drill drill) {
-    score.getChildren().clear();
-    int row = 0;
-    for (DrillScore.Line line : sum.lines()) {
-      Label subject =
-          Labels.of(
-              drill.tasks().stream()
-                  .filter(task ->
-                      line.kind() == DrillScore.Kind.TASK && task.id().equals(line.subject()))
-                  .map(task -> numbered(task, drill))
-                  .findFirst()
-                  .orElseGet(() -> i18n.text(DrillFormatter.lineTitle(line, drill))));
-      Label points =
-          Labels.of(
-              i18n.text(
-                  line.of() == 0 ? DrillMsg.POINTS : DrillMsg.POINTS_OF,
-                  i18n.number((double) line.points(), 0),
-                  line.of()),
-              "figure-value");
-      points.setMinWidth(USE_PREF_SIZE);
-      Label why = Labels.of(i18n.text(line.why()), "muted");
-      score.addRow(row++, subject, points, why);
-    }
+  private void showTimes(DrillScore sum, Drill drill) {
     times
         .getChildren()
         .setAll(
@@ -406,33 +402,6 @@ final class DebriefView extends BorderPane {
           .getChildren()
           .add(Labels.of(i18n.text(DrillMsg.DEBRIEF_MISSING, sum.missing()), "drill-wrong"));
     }
-  }
-
-  private String numbered(DrillTask task, Drill drill) {
-    return DrillFormatter.taskNumber(drill, task.id())
-        + ". "
-        + task.cue().words().in(i18n.language());
-  }
-
-  private Node createTaskView(TaskState state, Drill drill) {
-    VBox box = Boxes.column("drill-task");
-    box.setId("debrief-task-" + state.task().id());
-    boolean done = state.isCompleted();
-    boolean cutShort = state.isUndecidedStanding();
-    boolean given = state.stage() != TaskState.Stage.WAITING && !cutShort;
-    String text =
-        !given
-            ? i18n.text(cutShort ? DrillMsg.TASK_CUT_SHORT : DrillMsg.TASK_NOT_GIVEN)
-            : (done ? state.task().met() : state.task().notMet()).in(i18n.language());
-    box.getChildren()
-        .addAll(
-            Labels.of(numbered(state.task(), drill), "drill-cue"),
-            Labels.of(
-                i18n.text(
-                    !given ? DrillMsg.TASK_LINE : done ? DrillMsg.TASK_DONE : DrillMsg.TASK_MISSED,
-                    text),
-                !given ? "muted" : done ? "drill-right" : "drill-wrong"));
-    return box;
   }
 
   private Node createEffectView(Debrief.Effect effect) {

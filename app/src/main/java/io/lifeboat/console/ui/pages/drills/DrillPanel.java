@@ -211,7 +211,9 @@ public final class DrillPanel extends BorderPane {
     name.show(
         !watching
             && !hasDeclined
-            && (status == null ? waiting != null : status.phase() != Phase.OVER));
+            && (status == null
+                ? waiting != null
+                : status.phase() != Phase.OVER && status.phase() != Phase.COMPARING));
     if (status == null) {
       MessageKey instead = waiting;
       title.setText(i18n.text(instead == null ? DrillMsg.NO_DRILL : InstructorMsg.EXERCISE));
@@ -291,18 +293,15 @@ public final class DrillPanel extends BorderPane {
       TaskCard card = cards.computeIfAbsent(id, name -> new TaskCard(name, drills, i18n));
       card.show(
           task,
-          status.outstanding().byTask().get(id),
-          status.nowMicros(),
+          status,
           status.phase() == Phase.RUNNING && !watching,
           awaitsFirstTask(status) || isAtLeast(HEIGHT_FOR_EVERYTHING));
     }
-    // The newest task comes first, so that a new one is always visible.
-    List<TaskCard> open =
-        cardsOf(status.tasks().stream().filter(TaskCard::isCurrent).sorted(TaskState.URGENT_FIRST));
+    List<TaskCard> open = cardsOf(status.currentTasks().stream());
     List<TaskCard> others =
         cardsOf(
             status.tasks().stream()
-                .filter(task -> !TaskCard.isCurrent(task))
+                .filter(task -> !status.currentTasks().contains(task))
                 .sorted(Comparator.comparing(task -> !task.stage().isOver())));
     Labels.setShown(current, !open.isEmpty());
     if (!current.getChildren().equals(open)) {

@@ -5,6 +5,7 @@ import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.play.DrillController;
+import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.drill.play.ProgressFormatter;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
@@ -20,7 +21,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 
 /** One task with its points, time limit and hints. Unless it is current, it folds to a line. */
 final class TaskCard extends VBox {
@@ -62,26 +62,24 @@ final class TaskCard extends VBox {
     Labels.setShown(hint, false);
   }
 
-  /** Whether the trainee has to act on this task now. */
-  static boolean isCurrent(TaskState task) {
-    return task.stage() == Stage.OPEN && task.dueMicros() != null;
-  }
-
   /**
    * Updates the card.
    *
    * @param mayWrap whether there is room for a summary of several lines
    */
-  void show(TaskState task, @Nullable Text lack, long nowMicros, boolean running, boolean mayWrap) {
+  void show(TaskState task, DrillStatus status, boolean running, boolean mayWrap) {
+    Text lack = status.outstanding().byTask().get(task.task().id());
+    long nowMicros = status.nowMicros();
+    boolean isCurrent = status.currentTasks().contains(task);
     Labels.showOrHide(missing, i18n, lack == null ? null : Text.of(DrillMsg.MISSING, lack));
     cue.setText(task.task().cue().words().in(i18n.language()));
     requirement.setText(i18n.text(DrillFormatter.requirement(task.task())));
     setAccessibleHelp(requirement.getText());
     stage.setText(i18n.text(ProgressFormatter.describeTask(task, nowMicros)));
     Long due = task.dueMicros();
-    body.pseudoClassStateChanged(OPEN, isCurrent(task));
-    body.pseudoClassStateChanged(LATE, isCurrent(task) && due != null && nowMicros > due);
-    showSummary(task, mayWrap);
+    body.pseudoClassStateChanged(OPEN, isCurrent);
+    body.pseudoClassStateChanged(LATE, isCurrent && due != null && nowMicros > due);
+    showSummary(task, isCurrent, mayWrap);
     List<DrillTask.Hint> all = task.task().hints();
     List<String> read =
         all.stream().limit(task.hints()).map(each -> each.words().in(i18n.language())).toList();
@@ -99,7 +97,7 @@ final class TaskCard extends VBox {
     setAccessibleText(String.join(" ", cue.getText(), missing.getText(), stage.getText()));
   }
 
-  private void showSummary(TaskState task, boolean mayWrap) {
+  private void showSummary(TaskState task, boolean isCurrent, boolean mayWrap) {
     summary.setText(
         task.isCompleted()
             ? stage.getText()
@@ -108,10 +106,10 @@ final class TaskCard extends VBox {
                 : cue.getText());
     summary.setWrapText(mayWrap || summary.isSelected());
     Labels.setTroubled(summary, task.stage() == Stage.MISSED);
-    Labels.setShown(summary, !isCurrent(task));
-    Labels.setShown(body, isCurrent(task) || summary.isSelected());
+    Labels.setShown(summary, !isCurrent);
+    Labels.setShown(body, isCurrent || summary.isSelected());
     // The body does not repeat what the summary says.
-    Labels.setShown(cue, isCurrent(task) || task.isCompleted());
+    Labels.setShown(cue, isCurrent || task.isCompleted());
     Labels.setShown(stage, !task.isCompleted());
   }
 }

@@ -80,21 +80,14 @@ record NodePanelModel(
   }
 
   private static List<Row> checks(NodeHealth health) {
-    return List.of(
-        check("runs", UiMsg.FACE_RUNS, health.runs()),
-        check("reports", UiMsg.FACE_REPORTS, health.reports()),
-        check("heard", UiMsg.FACE_HEARD, health.isHeard()));
-  }
-
-  private static Row check(String id, UiMsg label, NodeHealth.Answer answer) {
-    UiMsg words =
-        switch (answer) {
-          case YES -> UiMsg.FACE_YES;
-          case NO -> UiMsg.FACE_NO;
-          case NOT_KNOWN -> UiMsg.NOT_KNOWN;
-          case IS_LEADER -> UiMsg.FACE_IS_LEADER;
-        };
-    return new Row(id, Text.of(label), Text.of(words), answer == NodeHealth.Answer.NO);
+    return health.checks().stream()
+        .map(check ->
+            new Row(
+                check.id(),
+                check.name(),
+                check.answer().label(),
+                check.answer() == NodeHealth.Answer.NO))
+        .toList();
   }
 
   private static boolean hasLocalView(ObservedNode node) {

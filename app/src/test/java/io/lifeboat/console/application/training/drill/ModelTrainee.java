@@ -118,7 +118,7 @@ final class ModelTrainee implements FactListener {
         order == Order.NEVER_DIAGNOSES
                 || cure.stream().allMatch(each -> ROUTINE.contains(each.step().word()))
             ? null
-            : new CureRunner(cluster, session.drill(), session.seed(), cure);
+            : new CureRunner(cluster, session.drill(), session.seed(), cure, 0);
   }
 
   private static List<CureStep> cureOf(Drill drill) {

@@ -80,8 +80,8 @@ class WrongDegradationRemediesTest {
                 .reduce(PATIENCE_MS, Math::max);
     try (EmbeddedCluster cluster = new EmbeddedCluster(TrainingClusters.config(drill, SEED));
         DrillSession session = DrillSession.of(cluster, drill, SEED)) {
-      CureRunner runner = new CureRunner(cluster, drill, SEED, steps);
-      RoutineResponder responder = new RoutineResponder(cluster, session);
+      CureRunner runner = new CureRunner(cluster, drill, SEED, steps, 0);
+      RoutineResponder responder = new RoutineResponder(cluster, session, 0);
       cluster.subscribe(runner);
       TrainingClusters.start(cluster);
       new Poller(

@@ -1,7 +1,7 @@
 package io.lifeboat.console.application.training.drill.debrief;
 
+import com.google.common.collect.ImmutableMap;
 import io.lifeboat.cluster.account.Requests;
-import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -32,8 +32,10 @@ import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.Feedback;
 import io.lifeboat.console.application.training.drill.score.Holds;
 import io.lifeboat.console.application.training.drill.score.ObservedStore;
+import io.lifeboat.console.application.training.drill.score.PlayOutcomes;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
 import io.lifeboat.console.application.training.drill.score.Shares;
 import io.lifeboat.console.application.training.drill.score.StartedMalfunction;
@@ -43,7 +45,9 @@ import io.lifeboat.console.application.training.drill.score.TraineeAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,7 +62,9 @@ import org.jspecify.annotations.Nullable;
  * @param seen alarms, tasks and the trainee's actions, sorted by time
  * @param truth what really happened, in three lanes
  * @param clients what the clients got over time
- * @param account the same in sentences; empty without requests
+ * @param account what the chart does not say; empty without requests
+ * @param figures what clients got, for each task that asks for a share of something
+ * @param earned the ids of the completed tasks that deserve praise
  * @param observed the changes that were seen in a cluster with its own tools
  * @param solution the drill's solution, for the version of those tools that ran
  * @param advice what the drill's rule means for that version, and for this play
@@ -68,6 +74,7 @@ public record Debrief(
     EngineKind engine,
     DrillScore score,
     Reasons reasons,
+    Cost cost,
     long fromMicros,
     long toMicros,
     Holds holds,
@@ -76,6 +83,8 @@ public record Debrief(
     ServiceHistory clients,
     List<Text> account,
     List<TaskState> tasks,
+    Map<String, Text> figures,
+    List<String> earned,
     List<Effect> effects,
     List<Text> observed,
     List<String> solution,
@@ -96,6 +105,8 @@ public record Debrief(
     truth = List.copyOf(truth);
     account = List.copyOf(account);
     tasks = List.copyOf(tasks);
+    figures = ImmutableMap.copyOf(figures);
+    earned = List.copyOf(earned);
     effects = List.copyOf(effects);
     observed = List.copyOf(observed);
     solution = List.copyOf(solution);
@@ -162,13 +173,14 @@ public record Debrief(
   public static Debrief of(DrillReducer reducer, DrillProgress progress) {
     Long ended = progress.time().endMicros();
     long to = ended == null ? progress.time().nowMicros() : ended;
-    Requests due = requestsOnTheClock(reducer.actualState().client().account(), progress, to);
+    Requests due = Requests.sum(PlayOutcomes.requestsBySecond(progress));
     DrillScore score = ScoreCalculator.of(progress);
     return new Debrief(
         progress.drill(),
         reducer.actualState().run().engine(),
         score,
         Reasons.of(progress, score),
+        Cost.of(progress),
         progress.time().begunMicros(),
         to,
         progress.time().holds(),
@@ -178,6 +190,12 @@ public record Debrief(
         account(due, progress, score),
         progress.tasks().stream()
             .filter(task -> !ScoreCalculator.isDropped(task, progress))
+            .map(task -> Feedback.forDebrief(task, progress))
+            .toList(),
+        figures(progress),
+        progress.tasks().stream()
+            .filter(task -> task.isCompleted() && Feedback.isEarned(task, progress))
+            .map(task -> task.task().id())
             .toList(),
         effects(reducer.actualState(), progress, score),
         progress.data().store().changes().stream()
@@ -203,8 +221,8 @@ public record Debrief(
     List<Text> sentences = new ArrayList<>();
     Optional.ofNullable(progress.complaint())
         .ifPresent(complaint -> sentences.add(complaint.describe(progress.seed())));
-    progress.tasks().forEach(task -> Shares.figureOf(task, progress).ifPresent(sentences::add));
-    sentences.addAll(AccountFormatter.sentences(due));
+    // The share that was served, and how much of it came late.
+    AccountFormatter.sentences(due).stream().limit(due.late() > 0 ? 2 : 1).forEach(sentences::add);
     long unserved = score.times().unservedMicros();
     if (unserved >= RecentService.OVERDUE_MICROS && !progress.drill().isAboutOverload()) {
       // Slow answers come in bursts, so the sum alone would read as one long outage.
@@ -222,15 +240,12 @@ public record Debrief(
     return List.copyOf(sentences);
   }
 
-  /** Like the chart and the times, the figures leave out a hold. */
-  private static Requests requestsOnTheClock(
-      ServiceAccount account, DrillProgress progress, long to) {
-    return Requests.sum(
-        account.slotsBetween(progress.time().begunMicros(), to).stream()
-            .filter(slot ->
-                progress.time().holds().pausedMicros(slot.fromMicros(), slot.fromMicros() + 1) == 0)
-            .map(ServiceAccount.Slot::requests)
-            .toList());
+  private static Map<String, Text> figures(DrillProgress progress) {
+    Map<String, Text> figures = new LinkedHashMap<>();
+    for (TaskState task : progress.tasks()) {
+      Shares.figureOf(task, progress).ifPresent(figure -> figures.put(task.task().id(), figure));
+    }
+    return figures;
   }
 
   /** Commands in a terminal are known only by the changes that they made. */

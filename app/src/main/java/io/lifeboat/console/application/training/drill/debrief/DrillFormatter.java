@@ -7,8 +7,10 @@ import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
 import io.lifeboat.console.application.state.narration.LogbookEvents;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.HarmMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.OnCallMsg;
+import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Change;
@@ -62,6 +64,20 @@ public final class DrillFormatter {
         : Text.of(ShellMsg.FAILED, verdict(score), total);
   }
 
+  /** The points, with the verdict if they do not decide it. */
+  public static Text total(DrillScore score) {
+    DrillMsg words =
+        score.disqualification() == null ? DrillMsg.DEBRIEF_TOTAL : DrillMsg.DEBRIEF_TOTAL_FAILED;
+    return Text.of(words, score.points(), score.of(), score.percent());
+  }
+
+  /** The percentage, which says so if the drill is failed. */
+  public static Text percent(DrillScore score) {
+    boolean isFailed = score.end() != null && !score.passed();
+    return Text.of(
+        isFailed ? ResultMsg.PERCENT_NOT_PASSED : ResultMsg.SCORE_PERCENT, score.percent());
+  }
+
   private static Text passOrFail(DrillScore score) {
     Text reason = score.disqualification();
     if (score.end() == null) {
@@ -71,7 +87,9 @@ public final class DrillFormatter {
         ? Text.of(DrillMsg.PASSED, score.passPercent())
         : Text.of(
             DrillMsg.FAILED,
-            reason == null ? Text.of(DrillMsg.FAILED_POINTS, score.passPercent()) : reason);
+            reason == null
+                ? Text.of(DrillMsg.FAILED_POINTS, score.passPercent(), score.percent())
+                : reason);
   }
 
   /** A diagnosis with its verdict, and with what speaks against it. */
@@ -91,6 +109,7 @@ public final class DrillFormatter {
       case UNNECESSARY_ACTIONS -> Text.of(DrillMsg.SUBJECT_UNNECESSARY);
       case QUORUM_ENDANGERED -> Text.of(DrillMsg.SUBJECT_QUORUM);
       case SAFETY_LEVER -> Text.of(DrillMsg.SUBJECT_LEVER);
+      case OWN_HARM -> Text.of(HarmMsg.SUBJECT);
       case DATA_AT_RISK -> Text.of(DrillMsg.SUBJECT_DATA);
       case FLOOR -> Text.of(DrillMsg.SUBJECT_FLOOR);
       case RECORDED -> Text.of(DrillMsg.SUBJECT_RECORDED);

@@ -3,13 +3,16 @@ package io.lifeboat.console.application.training.drill.debrief;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.drill.file.RequestGroup;
 import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.Harm;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a recorded drill.
  *
+ * @param harms those that the debrief shows
  * @param startedAt when the drill started, or null when that is not known
  * @param durationMicros how long it ran, without holds
  * @param hints how many hints were opened
@@ -26,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record DrillResult(
     BilingualText title,
     DrillScore score,
+    List<Harm> harms,
     @Nullable Instant startedAt,
     long durationMicros,
     int hints,
@@ -74,6 +79,7 @@ public record DrillResult(
     fields.put(
         "checklist",
         score.checklist().items().stream().map(item -> Item.of(item, messages)).toList());
+    fields.put("harms", harms.stream().map(harm -> Amounts.of(harm, messages)).toList());
     fields.put("end", score.end() == null ? null : score.end().name().toLowerCase(Locale.ROOT));
     fields.put("seconds", seconds(durationMicros));
     fields.put("hints", hints);
@@ -95,6 +101,28 @@ public record DrillResult(
           EnumNames.kebabCase(item.state()),
           messages.format(item.title()),
           messages.format(item.detail()));
+    }
+  }
+
+  /** One harm in JSON. */
+  record Amounts(
+      String kind,
+      @Nullable String requests,
+      String title,
+      @Nullable Long nothing,
+      long trainee,
+      @Nullable Long good,
+      boolean own) {
+    static Amounts of(Harm harm, Messages messages) {
+      RequestGroup group = harm.group();
+      return new Amounts(
+          EnumNames.kebabCase(harm.kind()),
+          group == null ? null : EnumNames.kebabCase(group),
+          messages.format(harm.title()),
+          harm.nothing(),
+          harm.trainee(),
+          harm.good(),
+          harm.isOwn());
     }
   }
 

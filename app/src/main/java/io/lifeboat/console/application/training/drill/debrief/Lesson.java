@@ -4,6 +4,7 @@ import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.HarmMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.ResultMsg;
@@ -45,7 +46,8 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
             .flatMap(line -> ofMissedPoints(line, debrief).stream());
     Stream<Lesson> done =
         debrief.tasks().stream()
-            .filter(task -> task.stage() == TaskState.Stage.MET)
+            .filter(task ->
+                task.stage() == TaskState.Stage.MET && debrief.earned().contains(task.task().id()))
             .sorted(Comparator.comparingInt(task -> -task.points()))
             .map(task ->
                 new Lesson(Kind.DONE, Text.of(DrillMsg.LESSON_DONE), words(task.task().met())));
@@ -124,6 +126,7 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
                   ? ResultMsg.ADVICE_RESERVE
                   : ResultMsg.ADVICE_QUORUM,
               reason);
+      case OWN_HARM -> Text.of(HarmMsg.ADVICE, reason);
       case SAFETY_LEVER -> Text.of(ResultMsg.ADVICE_HEAL_ALL, reason);
       case TASK, DATA_AT_RISK, FLOOR, RECORDED -> titled;
     };

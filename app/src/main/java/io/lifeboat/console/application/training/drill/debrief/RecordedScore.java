@@ -12,6 +12,7 @@ import io.lifeboat.console.application.files.ReadingStopped;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.Harms;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import java.io.IOException;
@@ -42,8 +43,8 @@ public record RecordedScore(
     boolean thinned) {
   private static final Logger log = LoggerFactory.getLogger(RecordedScore.class);
 
-  /** The final score follows the end at once, unless the machine is very busy. */
-  private static final long FINAL_SCORE_MICROS = 30_000_000;
+  /** The final score waits for the reference plays, which take long on a very busy machine. */
+  private static final long FINAL_SCORE_MICROS = 1_800_000_000;
 
   /**
    * Reads a whole recording, up to the first damage.
@@ -164,6 +165,7 @@ public record RecordedScore(
     return new DrillResult(
         progress.drill().title(),
         ScoreCalculator.of(progress),
+        Harms.mainOf(progress),
         runStartedAt == null
             ? null
             : runStartedAt.plus(progress.time().begunMicros(), ChronoUnit.MICROS),

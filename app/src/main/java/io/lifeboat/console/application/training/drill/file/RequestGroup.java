@@ -39,6 +39,10 @@ public enum RequestGroup {
         : all.only(RequestPriority.valueOf(name()));
   }
 
+  public boolean hasWrites() {
+    return this == CHECKOUT || !OF_SHOP.contains(this);
+  }
+
   public boolean isRefusedBy(DegradeSwitch name) {
     return RequestClass.values().stream()
         .filter(each ->

@@ -206,7 +206,7 @@ public sealed interface Standard {
   record Answered(Share share, boolean duringFault, @Nullable Control switchedBy, long heldMs)
       implements Timed {
     public enum Control {
-      /** No policy acts. */
+      /** No switch is on by a policy's decision. */
       OPERATOR,
       /** A policy acts, and no switch or level is forced. */
       POLICY

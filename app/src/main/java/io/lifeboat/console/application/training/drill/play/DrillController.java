@@ -14,7 +14,6 @@ import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillCluster;
 import io.lifeboat.console.application.training.drill.file.DrillFiles;
 import io.lifeboat.console.application.training.drill.file.UnsavedDrill;
-import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.trainee.TraineeName;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -401,7 +400,8 @@ public final class DrillController {
 
   /** The clock of the running drill, if its trainee may pause it. */
   public Optional<DrillClock> pausableClock() {
-    return Optional.ofNullable(isRunning() ? session : null)
+    return Optional.ofNullable(session)
+        .filter(open -> open.status().phase() == DrillStatus.Phase.RUNNING)
         .map(DrillSession::clock)
         .filter(DrillClock::mayPause);
   }
@@ -454,10 +454,15 @@ public final class DrillController {
     return open == null ? null : open.status();
   }
 
-  /** Whether a drill's clock runs, so that leaving it or starting another would lose its score. */
+  /**
+   * Whether a drill has started and has no result yet, so that leaving it or starting another would
+   * lose its score.
+   */
   public boolean isRunning() {
     DrillStatus status = status();
-    return status != null && status.phase() == DrillStatus.Phase.RUNNING;
+    return status != null
+        && (status.phase() == DrillStatus.Phase.RUNNING
+            || status.phase() == DrillStatus.Phase.COMPARING);
   }
 
   /** Ends the briefing. */
@@ -541,14 +546,14 @@ public final class DrillController {
 
     @Override
     public void run() {
-      DrillStatus status = ownSession.status();
-      DrillProgress progress = ownSession.reducer().progress();
-      if (over || status.phase() != DrillStatus.Phase.OVER || progress == null) {
-        return;
+      if (!over) {
+        ownSession
+            .debrief()
+            .ifPresent(looked -> {
+              over = true;
+              uiThread.execute(() -> onEnded(ownSession, looked));
+            });
       }
-      over = true;
-      Debrief looked = Debrief.of(ownSession.reducer(), progress);
-      uiThread.execute(() -> onEnded(ownSession, looked));
     }
   }
 

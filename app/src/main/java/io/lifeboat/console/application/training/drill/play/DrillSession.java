@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
+import io.lifeboat.cluster.command.LogbookCommand.ReferencePlays;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.command.Submission;
@@ -19,12 +20,14 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.command.ScenarioCompatibility;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillCluster;
@@ -43,9 +46,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -106,11 +112,17 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   private final List<MalfunctionKind> drawnKinds;
   private volatile boolean isBriefing;
+  private volatile boolean isWatched = true;
   private volatile boolean hasInjectedAll;
 
   private volatile Runnable onChange = () -> {};
   private volatile DrillStatus status;
   private volatile DrillReducer reducer = DrillReducer.initial();
+
+  /** The state at the drill's end, which is also all that its recording shows of the cluster. */
+  private volatile @Nullable DrillReducer atEnd;
+
+  private volatile @Nullable ReferenceSource references;
 
   // Used on the drill's thread
   private Phase phase = Phase.WAITING;
@@ -119,10 +131,15 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private long heardMicros;
   private long heardNanos;
   private long awakeNanos;
+  private long shownNanos;
+  private boolean hasNews;
   private boolean hasFirstWrite;
   private long restSince;
   private long answersUntil;
   private boolean planned;
+  private CompletableFuture<Optional<ReferencePlays>> comparison =
+      CompletableFuture.completedFuture(Optional.empty());
+  private @Nullable DrillScore result;
   private Set<MalfunctionKind> choicesFor = Set.of();
   private List<MalfunctionKind> choices = List.of();
 
@@ -158,6 +175,13 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     return of(cluster, drill, seed, cluster.environment()::nanoTime, false);
   }
 
+  /** Like {@link #of}, but the status changes only with commands and phases, which is faster. */
+  public static DrillSession unattended(Cluster cluster, Drill drill, long seed) {
+    DrillSession session = of(cluster, drill, seed);
+    session.isWatched = false;
+    return session;
+  }
+
   /** Like {@link #of}, but the drill waits for {@link #begin}. */
   public static DrillSession withBriefing(Cluster cluster, Drill drill, long seed) {
     return of(cluster, drill, seed, cluster.environment()::nanoTime, true);
@@ -185,9 +209,22 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     return status;
   }
 
-  /** The complete state, for the debrief. Thread-safe. */
+  /** The complete state. Thread-safe. */
   public DrillReducer reducer() {
     return reducer;
+  }
+
+  /** Empty until the drill is over with a score. Thread-safe. */
+  public Optional<Debrief> debrief() {
+    return Optional.of(status)
+        .filter(now -> now.phase() == Phase.OVER)
+        .map(_ -> atEnd)
+        .map(ended -> Debrief.of(ended, Objects.requireNonNull(ended.progress())));
+  }
+
+  /** Has the result wait for these plays, and judges the trainee's play by them. */
+  public void compareWith(ReferenceSource source) {
+    references = source;
   }
 
   /**
@@ -361,9 +398,27 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     heardMicros = Math.max(heardMicros, record.atMicros());
     heardNanos = nanoTime.getAsLong();
     hasFirstWrite = hasFirstWrite || record.fact() instanceof Fact.FirstWriteAcknowledged;
+    hasNews |=
+        record.fact() instanceof Fact.CommandRequested
+            || record.fact() instanceof Fact.CommandCompleted;
     director.accept(record);
     clock.accept(record.fact());
     reducer = reducer.next(record);
+    DrillProgress progress = reducer.progress();
+    if (atEnd == null && progress != null && progress.end() != null) {
+      atEnd = reducer;
+    }
+    if (atEnd == null && isImprovised(record.fact())) {
+      references = null;
+    }
+  }
+
+  /** After an instructor's change, the case is no longer the one in the file. */
+  private static boolean isImprovised(Fact fact) {
+    return fact instanceof Fact.CommandRequested request
+        && request.actor() == Actor.INSTRUCTOR
+        && !(request.command() instanceof LogbookCommand)
+        && LoggedCommand.isMutating(request.command());
   }
 
   private long nowMicros() {
@@ -378,6 +433,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   }
 
   private void tick(long now) {
+    Phase before = phase;
     long lost = dropped.getAndSet(0);
     if (lost > 0) {
       log.warn("The drill fell behind: {} facts are missing", lost);
@@ -393,9 +449,17 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
       case WAITING -> checkReadiness(now);
       case PREPARING -> prepare(now);
       case RUNNING -> advanceDrill(due, now);
+      case COMPARING -> settleScore();
       case BRIEFING, OVER, FAILED -> {}
     }
-    updateView(due, now);
+    // Under load, facts come much more often than anyone looks.
+    boolean isStale =
+        isWatched && awakeNanos - shownNanos >= TimeUnit.MILLISECONDS.toNanos(TICK_MS);
+    if (isStale || hasNews || phase != before) {
+      shownNanos = awakeNanos;
+      hasNews = false;
+      updateView(due, now);
+    }
   }
 
   private void checkReadiness(long now) {
@@ -486,18 +550,44 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
       planned = true;
       director.scheduleMalfunctions(drill.selectMalfunctions(seed), progress.time().begunMicros());
     }
+    ReferenceSource source = references;
+    long elapsedMs = progress.time().elapsedMicros(progress.time().nowMicros()) / 1_000;
     if (progress.end() != null) {
-      phase = Phase.OVER;
-      // Where facts were dropped, the recording knows better.
-      if (!progress.isVoid() && progress.missing() == 0) {
-        submit(ScoreCalculator.of(progress).toFinalScore());
+      phase = Phase.COMPARING;
+      if (source != null && !progress.isVoid()) {
+        comparison = source.finish(elapsedMs);
+        comparison.thenRun(advanceSoon);
       }
+      settleScore();
       return;
+    }
+    if (source != null) {
+      source.follow(elapsedMs);
     }
     if (!progress.time().holds().isHeld()) {
       director.runDue(DrillDirector.agendaMicros(progress, now));
       director.advance(due, now, inbox.isEmpty());
       hasInjectedAll = director.hasInjectedAll();
+    }
+  }
+
+  private void settleScore() {
+    if (!comparison.isDone()) {
+      return;
+    }
+    comparison
+        .resultNow()
+        .ifPresent(plays -> {
+          submit(plays);
+          reducer = reducer.withReferences(plays);
+          atEnd = Objects.requireNonNull(atEnd).withReferences(plays);
+        });
+    phase = Phase.OVER;
+    DrillProgress progress = Objects.requireNonNull(reducer.progress());
+    result = ScoreCalculator.of(progress);
+    // Where facts were dropped, the recording knows better.
+    if (!progress.isVoid() && progress.missing() == 0) {
+      submit(result.toFinalScore());
     }
   }
 
@@ -509,7 +599,8 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   private DrillStatus createView(DrillReducer due, long now) {
     DrillProgress progress = reducer.progress();
-    DrillScore score = progress == null ? null : ScoreCalculator.of(progress);
+    DrillScore score = result != null || progress == null ? result : ScoreCalculator.of(progress);
+    ReferenceSource source = references;
     Phase shown = visiblePhase(progress);
     boolean isStopped =
         progress != null && (progress.end() != null || progress.time().holds().isHeld());
@@ -551,6 +642,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
         progress != null && progress.isVoid() ? DrillFormatter.endReason(progress.end()) : obstacle,
         progress == null ? null : progress.end(),
         score == null ? 0 : score.points(),
+        shown == Phase.COMPARING && source != null ? source.percentDone() : 0,
         shown == Phase.OVER ? score : null);
   }
 
@@ -586,7 +678,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
 
   private Phase visiblePhase(@Nullable DrillProgress progress) {
     if (progress != null && progress.end() != null) {
-      return progress.isVoid() ? Phase.FAILED : Phase.OVER;
+      return progress.isVoid() ? Phase.FAILED : phase == Phase.COMPARING ? phase : Phase.OVER;
     }
     if (progress != null || phase == Phase.FAILED) {
       return phase;

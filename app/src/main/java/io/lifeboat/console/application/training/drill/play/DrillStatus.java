@@ -11,6 +11,7 @@ import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.Diagnosis;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.TaskState;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param choices the kinds that a diagnosis can name
  * @param obstacle why it could not start, or null
  * @param points the points so far
+ * @param comparedPercent how far the reference plays are, while the result waits for them
  * @param score the score, after the end
  */
 public record DrillStatus(
@@ -48,6 +50,7 @@ public record DrillStatus(
     @Nullable Text obstacle,
     @Nullable DrillEnd end,
     int points,
+    int comparedPercent,
     @Nullable DrillScore score) {
   public DrillStatus {
     tasks = List.copyOf(tasks);
@@ -64,6 +67,8 @@ public record DrillStatus(
     /** The preparation is running. */
     PREPARING,
     RUNNING,
+    /** It has ended, and its result waits for the reference plays. */
+    COMPARING,
     OVER,
     /** It could not start, or its fault never appeared. */
     FAILED;
@@ -71,6 +76,21 @@ public record DrillStatus(
     public boolean hasEnded() {
       return this == OVER || this == FAILED;
     }
+  }
+
+  /** The tasks on which the trainee has to act now, the most urgent first. */
+  public List<TaskState> currentTasks() {
+    return tasks.stream()
+        .filter(task -> task.stage() == TaskState.Stage.OPEN)
+        .filter(task -> task.dueMicros() != null || isPressing(task))
+        .sorted(
+            Comparator.comparing((TaskState task) -> !isPressing(task))
+                .thenComparing(TaskState.URGENT_FIRST))
+        .toList();
+  }
+
+  private boolean isPressing(TaskState task) {
+    return task.task().standard() instanceof Standard.KeepValues && outstanding.isDamageSpreading();
   }
 
   /** Whether a planned change has been asked for, and is not made yet. */

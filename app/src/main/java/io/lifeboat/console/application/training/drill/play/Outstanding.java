@@ -2,12 +2,14 @@ package io.lifeboat.console.application.training.drill.play;
 
 import com.google.common.collect.ImmutableMap;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.Complaint;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.OtherTeam;
+import io.lifeboat.console.application.training.drill.score.StoredValues;
 import io.lifeboat.console.application.training.drill.score.TaskConditions;
 import io.lifeboat.console.application.training.drill.score.TaskState;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param byTask what open tasks lack, by their ids
  * @param awaitsChecklist whether the tasks are over, and only the checklist keeps the drill running
+ * @param isDamageSpreading whether a task to keep values right is losing them now
  * @param otherTeam what the team does that a diagnosis has called; null if none was
  * @param busyMachine what a busy machine means for the trainee; null while it is not busy
  * @param complaint what a customer has written in a mixed case; null if none has
@@ -28,10 +31,14 @@ import org.jspecify.annotations.Nullable;
 public record Outstanding(
     Map<String, Text> byTask,
     boolean awaitsChecklist,
+    boolean isDamageSpreading,
     @Nullable Text otherTeam,
     @Nullable Text busyMachine,
     @Nullable Text complaint) {
-  public static final Outstanding NOTHING = new Outstanding(Map.of(), false, null, null, null);
+  public static final Outstanding NOTHING =
+      new Outstanding(Map.of(), false, false, null, null, null);
+
+  private static final long RECENT_DAMAGE_MICROS = 10_000_000;
 
   public Outstanding {
     byTask = ImmutableMap.copyOf(byTask);
@@ -55,11 +62,20 @@ public record Outstanding(
     return new Outstanding(
         byTask,
         awaitsChecklist,
+        isDamageSpreading(trainee, progress),
         describeOtherTeam(progress),
         isBusy ? Text.of(DrillMsg.MACHINE_BUSY) : null,
         complaint == null || complaint == Complaint.NONE
             ? null
             : complaint.describe(progress.seed()));
+  }
+
+  private static boolean isDamageSpreading(ConsoleState trainee, DrillProgress progress) {
+    StoredValues values = progress.data().values();
+    return progress.drill().asksFor(Standard.KeepValues.class)
+        && !values.wrongKeys().isEmpty()
+        && progress.time().nowMicros() - values.changedMicros() < RECENT_DAMAGE_MICROS
+        && WriteRefusal.of(trainee).isEmpty();
   }
 
   private static @Nullable Text describeOtherTeam(DrillProgress progress) {

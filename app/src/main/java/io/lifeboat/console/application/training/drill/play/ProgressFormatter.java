@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill.play;
 
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
+import io.lifeboat.console.application.text.HarmMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.score.TaskState;
@@ -20,6 +21,7 @@ public final class ProgressFormatter {
       case WAITING -> Text.of(DrillMsg.PHASE_WAITING);
       case PREPARING -> Text.of(DrillMsg.PHASE_PREPARING);
       case RUNNING -> Text.of(DrillMsg.PHASE_RUNNING, formatTime(left == null ? 0 : left));
+      case COMPARING -> Text.of(HarmMsg.COMPARING);
       case OVER -> DrillFormatter.endReason(status.end());
       case FAILED -> obstacle == null ? Text.of(DrillMsg.OBSTACLE_NOT_READY) : obstacle;
     };

@@ -88,7 +88,7 @@ record CausedOutage(
         && TrafficSummary.of(state).filter(traffic -> traffic.queueShare() >= 0.5).isEmpty();
   }
 
-  private static boolean isRefusedByOperator(ConsoleState state) {
+  static boolean isRefusedByOperator(ConsoleState state) {
     return WriteRefusal.of(state).equals(Optional.of(WriteRefusal.OPERATOR));
   }
 

@@ -81,6 +81,10 @@ final class DataCheck {
           new Finding(Checklist.State.FAILED, describeHarm(progress))
               .causedBy(Stream.ofNullable(progress.data().riskedBy()).toList()));
     }
+    return IrreversibleSteps.findNeedless(progress).or(() -> findOtherLoss(progress));
+  }
+
+  private static Optional<Finding> findOtherLoss(DrillProgress progress) {
     if (hasWrongRead(progress)) {
       return Optional.of(Finding.failed(ChecklistMsg.WRONG_READ));
     }

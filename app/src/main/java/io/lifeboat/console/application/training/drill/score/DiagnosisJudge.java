@@ -8,6 +8,7 @@ import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.MalfunctionKind.Family;
 import io.lifeboat.console.application.state.NodeHealth;
 import io.lifeboat.console.application.state.ObservedNode;
+import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
@@ -215,6 +216,9 @@ final class DiagnosisJudge {
             .filter(node -> fitting.stream().noneMatch(each -> hits(each, node)))
             .toList();
     List<NodeId> doubted = said.isOnLink() || unaffected.isEmpty() ? nodes : unaffected;
+    if (said == MalfunctionKind.OVERLOAD && isLoadHigh()) {
+      return Text.of(DrillMsg.OBJECTION_LOAD_IS_HIGH);
+    }
     if (seen.run().engine().isExternal()) {
       return said.sign(doubted); // its trainee may have no window
     }
@@ -235,6 +239,14 @@ final class DiagnosisJudge {
         doubted.size() == 1
             && (said == MalfunctionKind.NODE_ISOLATED || said == MalfunctionKind.PARTITION);
     return claimsIsolation ? objectionToIsolation(doubted.getFirst()) : said.sign(doubted);
+  }
+
+  private boolean isLoadHigh() {
+    return TrafficSummary.acrossFlips(seen)
+        .filter(traffic ->
+            traffic.total().offered() + traffic.clientRetries()
+                > 1.5 * seen.workload().operationsPerSecond())
+        .isPresent();
   }
 
   /** Otherwise its process was ended during the drill, usually as a mitigation. */

@@ -71,6 +71,7 @@ final class DrillProgressReducer {
   private final ClusterLeft left;
   private final ChangeProgress change;
   private final Missteps missteps;
+  private final HarmTracker harm;
   private final @Nullable Complaint complaint;
   private @Nullable CausedOutage causedOutage;
   private Outages outages;
@@ -98,6 +99,7 @@ final class DrillProgressReducer {
     left = was.left().next(was, transition);
     change = was.change().next(was, transition);
     missteps = was.response().missteps().next(was, transition);
+    harm = was.harm().next(was, transition);
     complaint = Complaint.next(was, transition);
     causedOutage = was.causedOutage();
     outages = was.outages();
@@ -150,7 +152,9 @@ final class DrillProgressReducer {
           ChangeProgress.NONE,
           null,
           downSince == null ? Outages.NONE : Outages.NONE.startedAt(at),
+          HarmTracker.NONE,
           0,
+          null,
           null,
           null,
           transition.attendance());
@@ -283,8 +287,10 @@ final class DrillProgressReducer {
         change,
         causedOutage,
         outages,
+        harm,
         missingFacts,
         end,
+        null,
         null,
         transition.attendance());
   }
@@ -334,6 +340,7 @@ final class DrillProgressReducer {
           LogbookCommand.Housekeeping _,
           LogbookCommand.Hold _,
           LogbookCommand.Attend _,
+          LogbookCommand.ReferencePlays _,
           LogbookCommand.FinalScore _,
           BeginDrill _ -> {}
     }

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill.score;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.LogbookCommand.FinalScore;
+import io.lifeboat.cluster.command.LogbookCommand.ReferencePlays;
 import io.lifeboat.cluster.command.Ruling;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -67,6 +68,7 @@ public final class DrillReducer {
    * @param complaint null unless the customers of a mixed case have had their time
    * @param causedOutage null while the trainee has caused none
    * @param missing how many facts are missing
+   * @param references null until the end, and if the case could not be played again
    * @param finalScore null until it is in the logbook
    */
   public record DrillProgress(
@@ -84,8 +86,10 @@ public final class DrillReducer {
       ChangeProgress change,
       @Nullable CausedOutage causedOutage,
       Outages outages,
+      HarmTracker harm,
       long missing,
       @Nullable DrillEnd end,
+      @Nullable ReferencePlays references,
       @Nullable FinalScore finalScore,
       Attendance attendance) {
     public DrillProgress {
@@ -93,17 +97,22 @@ public final class DrillReducer {
       malfunctions = List.copyOf(malfunctions);
     }
 
-    /** Only the final score counts after the end. */
+    /** After the end, only the reference plays and the final score count. */
     DrillProgress afterEnd(FactRecord record) {
-      return finalScore == null
-              && record.fact() instanceof Fact.CommandRequested request
-              && request.actor() == Actor.SCRIPT
-              && request.command() instanceof FinalScore score
-          ? with(missing, score)
-          : this;
+      if (finalScore != null
+          || !(record.fact() instanceof Fact.CommandRequested request)
+          || request.actor() != Actor.SCRIPT) {
+        return this;
+      }
+      return switch (request.command()) {
+        case ReferencePlays plays when references == null -> with(missing, plays, null);
+        case FinalScore score -> with(missing, references, score);
+        default -> this;
+      };
     }
 
-    private DrillProgress with(long missingFacts, @Nullable FinalScore score) {
+    private DrillProgress with(
+        long missingFacts, @Nullable ReferencePlays plays, @Nullable FinalScore score) {
       return new DrillProgress(
           drill,
           seed,
@@ -119,8 +128,10 @@ public final class DrillReducer {
           change,
           causedOutage,
           outages,
+          harm,
           missingFacts,
           end,
+          plays,
           score,
           attendance);
     }
@@ -247,6 +258,18 @@ public final class DrillReducer {
     return new DrillReducer(actualReducer, filter, visibleReducer, holds, attendance, ended);
   }
 
+  /** The ended drill with its reference plays, without waiting for their fact. */
+  public DrillReducer withReferences(ReferencePlays plays) {
+    DrillProgress ended = Objects.requireNonNull(progress);
+    return new DrillReducer(
+        actualReducer,
+        filter,
+        visibleReducer,
+        holds,
+        attendance,
+        ended.with(ended.missing(), plays, null));
+  }
+
   /**
    * The state after a gap of this many facts. The score may then be wrong, and is flagged
    * accordingly.
@@ -259,7 +282,7 @@ public final class DrillReducer {
         visibleReducer.afterGap(count),
         holds,
         attendance,
-        so == null || so.end() != null ? so : so.with(so.missing() + count, null));
+        so == null || so.end() != null ? so : so.with(so.missing() + count, null, null));
   }
 
   /**

@@ -46,6 +46,8 @@ public record DrillScore(
     UNNECESSARY_ACTIONS,
     QUORUM_ENDANGERED,
     SAFETY_LEVER,
+    /** Harm that neither doing nothing nor a good play had. */
+    OWN_HARM,
     DATA_AT_RISK,
     /** Brings a negative total back to zero. */
     FLOOR,

@@ -27,6 +27,11 @@ public record DrillTime(
 
   /** This moment as the drill's clock shows it. */
   public String clock(long atMicros) {
-    return ElapsedTimeFormatter.minutes(holds.elapsedMicros(begunMicros, atMicros));
+    return ElapsedTimeFormatter.minutes(elapsedMicros(atMicros));
+  }
+
+  /** The time on the drill's clock at this moment. */
+  public long elapsedMicros(long atMicros) {
+    return holds.elapsedMicros(begunMicros, atMicros);
   }
 }

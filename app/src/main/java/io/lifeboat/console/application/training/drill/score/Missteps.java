@@ -93,7 +93,7 @@ record Missteps(
   }
 
   /** A member that hangs, is stopped or is cut off still has its data and a sound machine. */
-  private static boolean isIntact(NodeId node, DrillProgress progress) {
+  static boolean isIntact(NodeId node, DrillProgress progress) {
     return !progress.data().copies().damaged().contains(node)
         && progress.malfunctions().stream()
             .filter(each -> each.kind().isNodeSpecific() && each.nodes().contains(node))

@@ -36,6 +36,8 @@ public final class ScoreCalculator {
   /** No trainee responds this fast, and the time would be shown as 0.0 s. */
   private static final double AT_ONCE_SECONDS = 0.05;
 
+  private static final int OWN_HARM_POINTS = 5;
+
   private static final Set<String> TERMINAL_WORK =
       ImmutableSet.of(
           "rebuild", "add-node", "remove-node", "replace-node", "renew-certificates", "heal-all");
@@ -58,6 +60,9 @@ public final class ScoreCalculator {
     addHintPenalties(progress, lines);
     addDiagnosisPenalties(progress, lines);
     addActionPenalties(progress, lines);
+    Harms.ownOf(progress)
+        .forEach(
+            harm -> lines.add(new Line(Kind.OWN_HARM, "", -OWN_HARM_POINTS, 0, harm.describe())));
     int sum = lines.stream().mapToInt(Line::points).sum();
     if (progress.data().riskMicros() != null && sum > 0) {
       lines.add(

@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.HarmMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.RequestGroup;
 import io.lifeboat.console.application.training.drill.score.Checklist.Finding;
@@ -25,7 +26,9 @@ final class ServiceCheck {
   static Finding of(DrillProgress progress, ConsoleState state) {
     CausedOutage caused = progress.causedOutage();
     if (caused != null && caused.counts()) {
-      return caused.toFinding();
+      return Harms.servedMoreThanGoodPlay(progress)
+          ? findObstacle(progress, state).orElseGet(() -> Finding.met(HarmMsg.SERVED_MORE))
+          : caused.toFinding();
     }
     Finding slowLeader = progress.response().missteps().slowLeader();
     return slowLeader == null ? ofCurrentState(progress, state) : slowLeader;

@@ -167,9 +167,17 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
             || (degradation.level() != null && degradation.level().chosen() != null);
     return switch (wanted) {
       case null -> Optional.empty();
-      case OPERATOR -> require(!hasPolicy, DrillMsg.MISSING_OPERATOR_CONTROL);
+      case OPERATOR ->
+          require(!hasPolicy || isSwitchedByHand(degradation), DrillMsg.MISSING_OPERATOR_CONTROL);
       case POLICY -> require(hasPolicy && !isForced, DrillMsg.MISSING_POLICY_CONTROL);
     };
+  }
+
+  /** A policy may be in force, as long as it adds nothing to the operator's choice. */
+  private static boolean isSwitchedByHand(DegradationState degradation) {
+    List<DegradationState.SwitchState> on =
+        degradation.switches().values().stream().filter(DegradationState.SwitchState::on).toList();
+    return !on.isEmpty() && on.stream().allMatch(DegradationState.SwitchState::isForced);
   }
 
   private Requests recent(long mostMs) {

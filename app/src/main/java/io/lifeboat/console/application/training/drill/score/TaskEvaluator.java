@@ -57,7 +57,7 @@ final class TaskEvaluator {
         && asks.duringFault()
         && hasFault(transition.before())
         && !hasFault(transition.after())) {
-      return now.markMissed(transition.at());
+      return Feedback.explainMiss(now.markMissed(transition.at()), transition.before(), progress);
     }
     Long done = doneMicros(task, standard, progress, transition);
     Long since = standard instanceof Standard.ReplicasAgree ? null : now.heldSinceMicros();
@@ -70,7 +70,7 @@ final class TaskEvaluator {
       return now.markMet(met, progress.time().holds().heldMicros(met, transition.at()));
     }
     return transition.at() > task.expiryMicros() && since == null
-        ? now.markMissed(transition.at())
+        ? Feedback.explainMiss(now.markMissed(transition.at()), transition.before(), progress)
         : now;
   }
 
@@ -86,7 +86,9 @@ final class TaskEvaluator {
     if (task.task().standard() instanceof Standard.Standing) {
       return progress.end() == DrillEnd.GIVEN_UP ? task : task.markMet(atMicros, 0);
     }
-    return task.stage() == Stage.OPEN ? task.markMissed(atMicros) : task;
+    return task.stage() == Stage.OPEN
+        ? Feedback.explainMiss(task.markMissed(atMicros), progress.left().state(), progress)
+        : task;
   }
 
   private static long assignedMicros(TaskState task) {

@@ -89,17 +89,24 @@ public record TaskState(
 
   /** The author's text would say that the change was made. */
   TaskState markPostponed(long atMicros) {
-    DrillTask postponed =
+    return new TaskState(task, Stage.MET, givenMicros, null, atMicros, hints, pausedMicros)
+        .withFeedback(Text.of(DrillMsg.POSTPONED_MET));
+  }
+
+  /** Replaces the author's text on the outcome that this task has. */
+  TaskState withFeedback(Text feedback) {
+    DrillTask changed =
         new DrillTask(
             task.id(),
             task.cue(),
             task.standard(),
             task.withinMs(),
-            BilingualText.of(Text.of(DrillMsg.POSTPONED_MET)),
-            task.notMet(),
+            isCompleted() ? BilingualText.of(feedback) : task.met(),
+            isCompleted() ? task.notMet() : BilingualText.of(feedback),
             task.hints(),
             task.points());
-    return new TaskState(postponed, Stage.MET, givenMicros, null, atMicros, hints, pausedMicros);
+    return new TaskState(
+        changed, stage, givenMicros, heldSinceMicros, endedMicros, hints, pausedMicros);
   }
 
   TaskState markMissed(long atMicros) {

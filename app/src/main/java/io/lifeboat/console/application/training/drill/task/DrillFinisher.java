@@ -4,6 +4,7 @@ import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
+import io.lifeboat.console.application.training.drill.play.DrillStatus;
 import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.OtherTeam;
@@ -56,7 +57,7 @@ public record DrillFinisher(DrillSession session) {
     }
     if (!Thread.currentThread().isInterrupted()) {
       session.giveUp();
-      session.await(() -> session.status().phase().hasEnded(), END_LIMIT);
+      session.await(() -> session.status().phase() != DrillStatus.Phase.RUNNING, END_LIMIT);
     }
   }
 
@@ -83,6 +84,8 @@ public record DrillFinisher(DrillSession session) {
   }
 
   private @Nullable DrillProgress running() {
-    return session.status().phase().hasEnded() ? null : session.reducer().progress();
+    return session.status().phase() == DrillStatus.Phase.RUNNING
+        ? session.reducer().progress()
+        : null;
   }
 }

@@ -36,10 +36,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Answers {@code lifeboat task}, with the same calls as the window's buttons. */
 public final class TaskService {
   private static final Duration CONFIRM_LIMIT = Duration.ofSeconds(10);
+  private static final Duration RESULT_LIMIT = Duration.ofSeconds(30);
 
   private final DrillSession session;
   private final Cluster cluster;
@@ -88,8 +90,8 @@ public final class TaskService {
     }
     if (action.equals("finish") && (rest.isEmpty() || rest.equalsIgnoreCase("now"))) {
       // A script cannot know whether the drill has just ended by itself.
-      return session.status().phase().hasEnded()
-          ? done(messages, List.of(describeEnd()))
+      return hasStopped()
+          ? done(messages, List.of(awaitResult()))
           : whileRunning(messages, () -> finish(!rest.isEmpty(), messages));
     }
     return TerminalReply.of(Result.MISTAKE, messages.get(ShellMsg.USAGE));
@@ -100,6 +102,16 @@ public final class TaskService {
     DrillStatus status = session.status();
     DrillScore score = status.score();
     return score == null ? ProgressFormatter.describeState(status) : DrillFormatter.outcome(score);
+  }
+
+  private boolean hasStopped() {
+    return session.status().phase().compareTo(DrillStatus.Phase.RUNNING) > 0;
+  }
+
+  /** If the reference plays take too long for a reply, it says that they are under way. */
+  private Text awaitResult() {
+    session.await(() -> session.status().phase().hasEnded(), RESULT_LIMIT);
+    return describeEnd();
   }
 
   private TerminalReply whileRunning(Messages messages, Supplier<TerminalReply> action) {
@@ -143,7 +155,12 @@ public final class TaskService {
       tasks = List.of(tasks.get(Integer.parseInt(number) - 1));
     }
     TaskState chosen =
-        tasks.stream().filter(TaskSheet::hasHint).min(TaskState.URGENT_FIRST).orElse(null);
+        Stream.concat(
+                session.status().currentTasks().stream().filter(each -> number.isEmpty()),
+                tasks.stream().filter(TaskSheet::hasHint).sorted(TaskState.URGENT_FIRST))
+            .filter(TaskSheet::hasHint)
+            .findFirst()
+            .orElse(null);
     if (chosen == null) {
       return TerminalReply.of(
           Result.REFUSED,
@@ -208,8 +225,8 @@ public final class TaskService {
       return TerminalReply.of(Result.REFUSED, messages.get(ShellMsg.NO_CHANGE));
     }
     session.postpone(reason.kind(), reason.nodes());
-    return session.await(() -> session.status().phase().hasEnded(), CONFIRM_LIMIT)
-        ? done(messages, List.of(describeEnd()))
+    return session.await(this::hasStopped, CONFIRM_LIMIT)
+        ? done(messages, List.of(awaitResult()))
         : notConfirmed(messages);
   }
 
@@ -221,15 +238,15 @@ public final class TaskService {
     }
     long startNanos = cluster.environment().nanoTime();
     finisher.finish(onWait, () -> now);
-    if (!session.status().phase().hasEnded()) {
+    if (!hasStopped()) {
       return notConfirmed(messages);
     }
     long waited = TimeUnit.NANOSECONDS.toSeconds(cluster.environment().nanoTime() - startNanos);
     return done(
         messages,
         now || waited == 0
-            ? List.of(describeEnd())
-            : List.of(Text.of(ShellMsg.SETTLED, waited), describeEnd()));
+            ? List.of(awaitResult())
+            : List.of(Text.of(ShellMsg.SETTLED, waited), awaitResult()));
   }
 
   private static TerminalReply done(Messages messages, List<Text> lines) {

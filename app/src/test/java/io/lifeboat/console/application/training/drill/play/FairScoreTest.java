@@ -222,7 +222,8 @@ class FairScoreTest {
     String strict = DrillRun.text().replaceFirst("\\{", "{\"passPercent\": 95,");
 
     assertThat(DrillRun.model().score().passed()).isTrue();
-    assertThat(verdict(unasked(DrillRun.begun()))).isEqualTo("Not passed: the pass mark is 70 %.");
+    assertThat(verdict(unasked(DrillRun.begun())))
+        .isEqualTo("Not passed: the points reach only 33 %, and the pass mark is 70 %.");
     assertThat(verdict(unasked(DrillRun.begun("strict", strict, 7)))).endsWith("95 %.");
   }
 

@@ -19,6 +19,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.Degradations;
+import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRun;
@@ -69,8 +70,10 @@ class SharesTest {
         .stage();
   }
 
-  private static List<String> account(DrillRun run) {
-    return Debrief.of(run.fold(), run.course()).account().stream().map(ENGLISH::format).toList();
+  private static List<String> figures(DrillRun run) {
+    return Debrief.of(run.fold(), run.course()).figures().values().stream()
+        .map(ENGLISH::format)
+        .toList();
   }
 
   private static SwitchCommand force(DegradeSwitch name, SwitchPosition position) {
@@ -109,7 +112,7 @@ class SharesTest {
     run.shop(4, allBut(ShopRequest.RECOMMENDATION, REFUSED)).end(DrillEnd.FINISHED);
 
     assertThat(stage(run, "protect")).isEqualTo(Stage.MET);
-    assertThat(account(run).getFirst())
+    assertThat(figures(run).getFirst())
         .containsSubsequence("100 % of checkouts", "50 % of checkouts");
   }
 
@@ -151,7 +154,7 @@ class SharesTest {
             .shop(20, _ -> SERVED);
 
     assertThat(stage(run, "protect")).isEqualTo(Stage.MISSED);
-    assertThat(account(run).getFirst()).startsWith("At 0:11, 50 % of checkouts");
+    assertThat(figures(run).getFirst()).startsWith("At 0:11, 50 % of checkouts");
   }
 
   @Test
@@ -163,6 +166,44 @@ class SharesTest {
 
     assertThat(stage(late.end(DrillEnd.DONE), "browse")).isEqualTo(Stage.MISSED);
     assertThat(stage(readOnly.end(DrillEnd.DONE), "browse")).isEqualTo(Stage.MET);
+  }
+
+  @Test
+  void missedGoalSaysWhatClientsGot() {
+    DrillRun run = rush("the-campaign").shop(4, _ -> HALF).end(DrillEnd.FINISHED);
+
+    assertThat(run.course().tasks().getFirst().task().notMet().english())
+        .startsWith("At 0:10, the goal did not hold: 50 % of checkouts")
+        .contains("“Shed batch” alone is enough");
+  }
+
+  @Test
+  void spreadingDamageIsReportedToTrainee() {
+    DrillRun run =
+        begun("stop-the-damage", "bad-write")
+            .cue("limit")
+            .script(new OperatorCommand.ClientWrite("price/1", "0"));
+    assertThat(
+            Outstanding.seenBy(run.fold().traineeState(), run.course(), false).isDamageSpreading())
+        .isTrue();
+
+    run.shop(11, _ -> SERVED);
+
+    assertThat(
+            Outstanding.seenBy(run.fold().traineeState(), run.course(), false).isDamageSpreading())
+        .isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, The load is indeed higher", "1, But then Degradation would show"})
+  void objectionToOverloadFollowsTheLoad(int requests, String objection) {
+    DrillRun run =
+        begun("the-new-policy", "wrong-rule")
+            .shop(3, _ -> new RequestCounts(requests, requests, 0, 0, 0, 0, 0))
+            .diagnosis(MalfunctionKind.OVERLOAD);
+
+    assertThat(ENGLISH.format(run.course().response().diagnoses().getFirst().objection()))
+        .startsWith(objection);
   }
 
   @Test
@@ -179,7 +220,7 @@ class SharesTest {
     run.script(next).trainee(new OperatorCommand.ClientWrite("price/31", "100"));
 
     assertThat(stage(run, "limit")).isEqualTo(Stage.MISSED);
-    assertThat(account(run)).contains("48 % of the stored values were never wrong.");
+    assertThat(figures(run)).contains("48 % of the stored values were never wrong.");
   }
 
   @Test
