@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.command;
 
 import com.google.common.collect.ImmutableMap;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param withheld the requests that clients did not send, because the load was lowered or stopped
  * @param withoutReserveMs how long the cluster could not lose another node
  * @param missedTasks the ids of the tasks that failed
- * @param actions the operator's commands that changed something
+ * @param struck the nodes of the malfunctions, which depend on who led
+ * @param actions the operator's diagnoses, and the commands that changed something
  */
 public record PlayOutcome(
     List<Second> seconds,
@@ -25,11 +27,13 @@ public record PlayOutcome(
     long withoutReserveMs,
     List<Irreversible> irreversible,
     List<String> missedTasks,
+    List<NodeId> struck,
     List<Action> actions) {
   public PlayOutcome {
     seconds = List.copyOf(seconds);
     irreversible = List.copyOf(irreversible);
     missedTasks = List.copyOf(missedTasks);
+    struck = List.copyOf(struck);
     actions = List.copyOf(actions);
   }
 

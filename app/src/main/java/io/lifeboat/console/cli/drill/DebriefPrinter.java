@@ -134,7 +134,7 @@ record DebriefPrinter(PrintWriter console, Messages messages) {
     }
     console.println();
     if (!debrief.cost().goodSteps().isEmpty()) {
-      console.println(messages.get(HarmMsg.GOOD));
+      console.println(messages.format(debrief.cost().goodTitle()));
       debrief.cost().goodSteps().forEach(step -> printIndented(messages.format(step)));
       console.println();
     }

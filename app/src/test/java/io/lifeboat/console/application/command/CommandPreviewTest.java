@@ -59,7 +59,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every preview as a person reads it, in each language, compared with golden files. */
 class CommandPreviewTest {
   private static final PlayOutcome NO_HARM =
-      new PlayOutcome(List.of(), 0L, 0, 0, 0, List.of(), List.of(), List.of());
+      new PlayOutcome(List.of(), 0L, 0, 0, 0, List.of(), List.of(), List.of(), List.of());
   private static final NodeId N1 = NodeId.of(1);
   private static final NodeId N2 = NodeId.of(2);
   private static final NodeId N3 = NodeId.of(3);

@@ -173,7 +173,7 @@ record HtmlDebrief(
   private static CostTable cost(Cost cost) {
     List<Text> notes = new ArrayList<>(Stream.ofNullable(cost.note()).toList());
     if (!cost.goodSteps().isEmpty()) {
-      notes.add(Text.of(DrillMsg.LESSON_LINE, Text.of(HarmMsg.GOOD), cost.goodSteps()));
+      notes.add(Text.of(DrillMsg.LESSON_LINE, cost.goodTitle(), cost.goodSteps()));
     }
     return new CostTable(
         HarmMsg.HEADING,

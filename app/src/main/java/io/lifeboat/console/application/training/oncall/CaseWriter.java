@@ -70,6 +70,10 @@ final class CaseWriter {
       file.path("malfunctions")
           .findParents("repairedAfterMs")
           .forEach(malfunction -> ((ObjectNode) malfunction).put("repairedAfterMs", teamMs));
+      if (!isMixture(source) && file.path("malfunctions").findValue("repairedAfterMs") != null) {
+        // A timed step of the cure may wait for the other team, which now works longer.
+        file.path("cure").findParents("atMs").forEach(step -> add(step, "atMs", teamMs));
+      }
       // The tasks for which the steps of a plain cure waited are gone.
       file.path("cure").findParents("task").stream()
           .filter(_ -> !isMixture(source))

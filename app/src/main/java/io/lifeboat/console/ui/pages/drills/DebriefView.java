@@ -8,7 +8,6 @@ import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.CourseMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.EvidenceMsg;
-import io.lifeboat.console.application.text.HarmMsg;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.OnCallMsg;
@@ -279,7 +278,7 @@ final class DebriefView extends BorderPane {
     Labels.setShown(goodClients, good != null);
     if (good != null) {
       goodClients.show(
-          new PlayCanvas.Chart(Text.of(HarmMsg.GOOD_CLIENTS), good, at -> at, length, scale));
+          new PlayCanvas.Chart(debrief.cost().goodTitle(), good, at -> at, length, scale));
     }
   }
 

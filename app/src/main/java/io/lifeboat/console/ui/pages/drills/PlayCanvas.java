@@ -25,7 +25,7 @@ final class PlayCanvas extends Pane {
   private static final double LABELS = 64;
   private static final double EDGE = 14;
   private static final double HEADING = 18;
-  private static final double HEADING_WIDTH = 220;
+  private static final double HEADING_WIDTH = 320;
   private static final double BARS_BOTTOM = 88;
   private static final double FONT_PX = 11.2;
   private static final int WORD_ROWS = 8;

@@ -5,6 +5,8 @@ import static io.lifeboat.cluster.model.SwitchPosition.FORCED_ON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
+import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.checker.Verdict;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
@@ -13,10 +15,12 @@ import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.training.TrainingClusters;
 import io.lifeboat.console.application.training.drill.debrief.Cost;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.debrief.RecordedScore;
@@ -25,16 +29,26 @@ import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.file.RequestGroup;
 import io.lifeboat.console.application.training.drill.score.Harm;
+import io.lifeboat.console.application.training.oncall.OnCall;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Plays that meet every task, and are told apart only by what they cost. */
@@ -211,5 +225,44 @@ class ReferencePlaysTest {
 
     assertThat(cost.good()).isNull();
     assertThat(cost.harms()).isNotEmpty().allMatch(harm -> harm.amounts().size() == 1);
+  }
+
+  /** Each plain case once, and some mixed ones. */
+  static Stream<Arguments> casesOnCall() {
+    Set<String> seen = new HashSet<>();
+    Stream<Arguments> plain =
+        LongStream.range(1, 500)
+            .mapToObj(seed -> Map.entry(OnCall.IN_CONSOLE.draw(seed), seed))
+            .filter(each -> seen.add(each.getKey().id()))
+            .map(each -> named(each.getKey(), each.getValue()));
+    return Stream.concat(
+        plain,
+        LongStream.rangeClosed(1, Integer.getInteger("mixed.references", 3))
+            .boxed()
+            .flatMap(seed ->
+                Stream.of(OnCall.MIXED_ON_ATOMIX, OnCall.MIXED_ON_PAXOS)
+                    .map(cases -> named(cases.draw(seed), seed))));
+  }
+
+  private static Arguments named(Drill drill, long seed) {
+    return Arguments.of(Named.of(drill.id(), drill), seed);
+  }
+
+  @ParameterizedTest(name = "{0}, seed {1}")
+  @MethodSource("casesOnCall")
+  void caseOnCallHasGoodPlay(Drill drill, long seed) throws Exception {
+    List<CureStep> cure = CureParser.parse(drill.id(), drill).orElseThrow();
+    Cluster cluster = EmbeddedCluster.unrecorded(TrainingClusters.config(drill, seed));
+    Optional<Play> result = Optional.empty();
+    try (UnattendedPlay play =
+        new UnattendedPlay(cluster, drill, cure, ReferencePlayer.REACTION_MS)) {
+      while (result.isEmpty()) {
+        result = play.advance(CertainFailure::ofCure);
+      }
+    }
+
+    assertThat(result.get().verdict(true))
+        .as("%s", PlayFormatter.lines(result.get(), ENGLISH))
+        .isEqualTo(Verdict.HOLDS);
   }
 }

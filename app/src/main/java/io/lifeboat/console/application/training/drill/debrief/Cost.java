@@ -2,11 +2,11 @@ package io.lifeboat.console.application.training.drill.debrief;
 
 import io.lifeboat.cluster.command.LogbookCommand.ReferencePlays;
 import io.lifeboat.cluster.command.PlayOutcome;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.clients.ServiceBar;
 import io.lifeboat.console.application.state.clients.ServiceHistory;
 import io.lifeboat.console.application.state.clients.ServiceMark;
 import io.lifeboat.console.application.state.narration.CommandText;
-import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.ElapsedTimeFormatter;
 import io.lifeboat.console.application.text.HarmMsg;
 import io.lifeboat.console.application.text.Text;
@@ -24,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param harms those that matter most
  * @param note how the other plays were made; null without them
+ * @param goodTitle names the faulty nodes of the good play if they are not the trainee's
  * @param good what the clients of the good play got, on a clock that starts at 0; null without it
  */
-public record Cost(List<Harm> harms, @Nullable Text note, @Nullable ServiceHistory good) {
+public record Cost(
+    List<Harm> harms, @Nullable Text note, Text goodTitle, @Nullable ServiceHistory good) {
   private static final long SECOND = 1_000_000;
 
   public Cost {
@@ -37,15 +39,21 @@ public record Cost(List<Harm> harms, @Nullable Text note, @Nullable ServiceHisto
     ReferencePlays references = progress.references();
     List<Harm> harms = Harms.mainOf(progress);
     if (references == null) {
-      return new Cost(harms, null, null);
+      return new Cost(harms, null, Text.of(HarmMsg.GOOD), null);
     }
+    PlayOutcome own = PlayOutcomes.of(progress);
+    List<NodeId> struck = references.good().struck();
     Text note =
         Text.of(
             HarmMsg.COMPARED,
-            lengthOf(PlayOutcomes.of(progress)),
+            lengthOf(own),
             lengthOf(references.good()),
             lengthOf(references.nothing()));
-    return new Cost(harms, note, clientsOf(references.good()));
+    Text title =
+        struck.equals(own.struck()) || struck.isEmpty()
+            ? Text.of(HarmMsg.GOOD)
+            : Text.of(HarmMsg.GOOD_ELSEWHERE, struck);
+    return new Cost(harms, note, title, clientsOf(references.good()));
   }
 
   private static String lengthOf(PlayOutcome play) {
@@ -75,7 +83,7 @@ public record Cost(List<Harm> harms, @Nullable Text note, @Nullable ServiceHisto
     return Stream.ofNullable(good)
         .flatMap(history -> history.marks().stream())
         .map(mark ->
-            Text.of(DrillMsg.OBSERVED, ElapsedTimeFormatter.minutes(mark.atMicros()), mark.label()))
+            Text.of(HarmMsg.STEP, ElapsedTimeFormatter.minutes(mark.atMicros()), mark.label()))
         .toList();
   }
 }

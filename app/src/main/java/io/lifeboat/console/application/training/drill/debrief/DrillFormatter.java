@@ -144,7 +144,10 @@ public final class DrillFormatter {
       lines.add(time(DrillMsg.TIME_DIAGNOSE, times.diagnoseMicros()));
     }
     if (drill.tasks().stream().anyMatch(task -> task.standard().isRecovery())) {
-      lines.add(time(DrillMsg.TIME_RESTORE, times.restoreMicros()));
+      lines.add(
+          times.restoreMicros() == null
+              ? Text.of(DrillMsg.TIME_RESTORE, Text.of(DrillMsg.TIME_INCOMPLETE))
+              : time(DrillMsg.TIME_RESTORE, times.restoreMicros()));
     }
     long slow = drill.isAboutOverload() ? 0 : times.slowMicros();
     DrillMsg outage = drill.isAboutOverload() ? DrillMsg.TIME_OUTAGE : DrillMsg.TIME_UNSERVED;

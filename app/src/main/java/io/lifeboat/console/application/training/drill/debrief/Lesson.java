@@ -9,6 +9,7 @@ import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.TaskState;
@@ -119,7 +120,12 @@ public record Lesson(Kind kind, Text heading, Function<Language, Text> words) {
           broken.isEmpty()
               ? Text.of(ResultMsg.ADVICE_DIAGNOSIS_NONE, reason)
               : Text.of(ResultMsg.ADVICE_DIAGNOSIS, reason, broken);
-      case UNNECESSARY_ACTIONS -> Text.of(ResultMsg.ADVICE_UNNECESSARY, reason);
+      case UNNECESSARY_ACTIONS ->
+          Text.of(
+              debrief.drill().asksFor(Standard.Answered.class)
+                  ? ResultMsg.ADVICE_UNNECESSARY_IN_MITIGATION
+                  : ResultMsg.ADVICE_UNNECESSARY,
+              reason);
       case QUORUM_ENDANGERED ->
           Text.of(
               debrief.drill().isPlannedChange()

@@ -69,7 +69,7 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
     Optional<Text> lastStep =
         progress.response().actions().reversed().stream()
             .filter(each ->
-                each.isChange()
+                each.hasEffect()
                     && (observed.isEmpty() || each.atMicros() >= observed.getLast().atMicros()))
             .findFirst()
             .map(each -> Text.of(lastSeen, each.quoted(), progress.time().clock(each.atMicros())));

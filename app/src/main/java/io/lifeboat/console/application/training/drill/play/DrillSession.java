@@ -18,6 +18,7 @@ import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.Step;
+import io.lifeboat.cluster.scenario.StepAction;
 import io.lifeboat.console.application.command.ScenarioCompatibility;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LoggedCommand;
@@ -468,6 +469,8 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     obstacle = unsupportedStepReason();
     if (obstacle != null) {
       phase = Phase.FAILED;
+    } else if (isBriefing && preparesBackup()) {
+      openedNanos = nanoTime.getAsLong();
     } else if (served) {
       phase = Phase.PREPARING;
       director.schedulePreparation(now);
@@ -476,6 +479,13 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     } else {
       failOnTimeout();
     }
+  }
+
+  /** Such a preparation waits, or a restore would undo the writes of the whole briefing. */
+  private boolean preparesBackup() {
+    return !drill.needsTerminal()
+        && drill.preparation().stream()
+            .anyMatch(step -> step.action() instanceof StepAction.Fixed(OperatorCommand.BackUp _));
   }
 
   /** A drill is refused before it starts, so that it does not fail half-way. */

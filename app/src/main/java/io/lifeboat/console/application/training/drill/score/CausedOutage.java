@@ -47,10 +47,19 @@ record CausedOutage(
   Finding toFinding() {
     Finding failed =
         Finding.failed(
-            isMitigation() ? ChecklistMsg.MITIGATION_TOO_LONG : ChecklistMsg.OUTAGE_CAUSED,
+            reproach(),
             action == null ? Text.of(ChecklistMsg.BY_TERMINAL) : action.quoted(),
             lengthMicros / 1e6);
     return action == null ? failed : failed.causedBy(List.of(action));
+  }
+
+  private ChecklistMsg reproach() {
+    if (isMitigation()) {
+      return ChecklistMsg.MITIGATION_TOO_LONG;
+    }
+    return action != null && ActionRater.stopsWrites(action.command())
+        ? ChecklistMsg.WRITES_REFUSED_NEEDLESSLY
+        : ChecklistMsg.OUTAGE_CAUSED;
   }
 
   private boolean isMitigation() {

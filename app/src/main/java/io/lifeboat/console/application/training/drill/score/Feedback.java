@@ -34,11 +34,25 @@ public final class Feedback {
 
   /** The task as the debrief shows it. */
   public static TaskState forDebrief(TaskState task, DrillProgress progress) {
+    if (task.task().standard() instanceof Standard.KeepData) {
+      return describeData(task, progress);
+    }
     return task.isCompleted()
             && task.task().standard() instanceof Standard.Timed
             && !isEarned(task, progress)
             && !hasActed(task, progress)
         ? task.withFeedback(Text.of(DrillMsg.HELD_WITHOUT_ACTION))
+        : task;
+  }
+
+  private static TaskState describeData(TaskState task, DrillProgress progress) {
+    if (task.stage() == TaskState.Stage.MISSED) {
+      return task.withFeedback(
+          Text.of(DrillMsg.SENTENCE, DataCheck.of(progress).detail().capitalised()));
+    }
+    long undone = Objects.requireNonNullElse(PlayOutcomes.writesUndone(progress), 0L);
+    return task.isCompleted() && undone > 0
+        ? task.withFeedback(Text.of(DrillMsg.DATA_UNDONE, undone))
         : task;
   }
 
@@ -77,6 +91,6 @@ public final class Feedback {
     long until = Objects.requireNonNullElse(task.endedMicros(), progress.time().nowMicros());
     return progress.response().actions().stream()
         .anyMatch(
-            each -> each.isChange() && each.atMicros() >= fromMicros && each.atMicros() <= until);
+            each -> each.hasEffect() && each.atMicros() >= fromMicros && each.atMicros() <= until);
   }
 }

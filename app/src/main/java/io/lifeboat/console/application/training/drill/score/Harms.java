@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.account.Requests;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.ReferencePlays;
 import io.lifeboat.cluster.command.PlayOutcome;
 import io.lifeboat.cluster.command.PlayOutcome.Irreversible;
@@ -159,7 +160,7 @@ public final class Harms {
   private Harm notServed(RequestGroup group, Requests due, boolean isNamed) {
     long length = trainee.seconds().size();
     long sinceFirstAction =
-        trainee.actions().stream()
+        commands()
             .limit(1)
             .flatMapToLong(first -> notServed(trainee, group).skip(first.atMs() / 1_000))
             .sum();
@@ -200,6 +201,10 @@ public final class Harms {
         + lastingRate * Math.max(0, seconds - play.seconds().size());
   }
 
+  private Stream<PlayOutcome.Action> commands() {
+    return trainee.actions().stream().filter(each -> !(each.command() instanceof LogbookCommand));
+  }
+
   private long busySeconds() {
     return Math.ceilDiv(progress.time().busy().totalMs(), 1_000);
   }
@@ -222,6 +227,6 @@ public final class Harms {
             own,
             measure.applyAsLong(references.nothing()),
             measure.applyAsLong(references.good()),
-            isOwn && !trainee.actions().isEmpty());
+            isOwn && commands().findAny().isPresent());
   }
 }

@@ -3,16 +3,21 @@ package io.lifeboat.console.application.training.drill.score;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.PlayOutcome;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.training.drill.file.RequestGroup;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Measures what a play has cost, in the same way for a trainee and for a reference play. */
@@ -35,12 +40,25 @@ public final class PlayOutcomes {
             .filter(task -> task.stage() == TaskState.Stage.MISSED)
             .map(task -> task.task().id())
             .toList(),
-        progress.response().actions().stream()
-            .filter(TraineeAction::isChange)
-            .map(each ->
-                new PlayOutcome.Action(
-                    progress.time().elapsedMicros(each.atMicros()) / 1_000, each.command()))
-            .toList());
+        progress.malfunctions().stream().flatMap(each -> each.nodes().stream()).distinct().toList(),
+        actions(progress));
+  }
+
+  private static List<PlayOutcome.Action> actions(DrillProgress progress) {
+    BiFunction<Long, Command, PlayOutcome.Action> timed =
+        (atMicros, command) ->
+            new PlayOutcome.Action(progress.time().elapsedMicros(atMicros) / 1_000, command);
+    return Stream.concat(
+            progress.response().actions().stream()
+                .filter(TraineeAction::hasEffect)
+                .map(each -> timed.apply(each.atMicros(), each.command())),
+            progress.response().diagnoses().stream()
+                .map(each ->
+                    timed.apply(
+                        each.atMicros(),
+                        new LogbookCommand.Diagnose(each.malfunction(), each.nodes()))))
+        .sorted(Comparator.comparingLong(PlayOutcome.Action::atMs))
+        .toList();
   }
 
   /** Null if it is not known. */

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.ChecklistMsg;
@@ -75,5 +76,11 @@ public record TraineeAction(
   /** Whether it may have changed the cluster. */
   public boolean isChange() {
     return rating != Rating.LOOKED && rating != Rating.REFUSED;
+  }
+
+  /** Whether it may have changed the cluster or its data. */
+  public boolean hasEffect() {
+    return isChange()
+        || (command instanceof OperatorCommand.ClientWrite && rating != Rating.REFUSED);
   }
 }

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
 import io.lifeboat.cluster.command.NemesisCommand.KillNode;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.StartNode;
+import io.lifeboat.cluster.command.PlayOutcome;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -27,6 +28,7 @@ import io.lifeboat.console.application.training.drill.file.DrillParser;
 import io.lifeboat.console.application.training.drill.play.DrillStatus.Phase;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
+import io.lifeboat.console.application.training.drill.score.PlayOutcomes;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
@@ -34,6 +36,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -397,5 +401,57 @@ class DrillSessionTest {
     session.close();
     session.close();
     assertThat(session.status().phase()).isEqualTo(Phase.RUNNING);
+  }
+
+  @Test
+  void preparedBackupWaitsForEndOfBriefing() {
+    session.close();
+    session = DrillSession.of(cluster, BuiltInDrills.load("stop-the-damage"), 7, nanos::get, true);
+    cluster.start();
+    passAndAwait(5_000);
+    passAndAwait(600_000);
+    assertThat(session.status().phase()).isEqualTo(Phase.BRIEFING);
+    assertThat(asked(new OperatorCommand.BackUp())).isFalse();
+
+    session.begin();
+
+    until("preparing", () -> session.status().phase() == Phase.PREPARING);
+    pass(3_000);
+    until("the backup", () -> asked(new OperatorCommand.BackUp()));
+  }
+
+  @Test
+  void resultWaitsForReferencePlays() {
+    CompletableFuture<Optional<LogbookCommand.ReferencePlays>> plays = new CompletableFuture<>();
+    session.compareWith(
+        new ReferenceSource() {
+          @Override
+          public void follow(long elapsedMs) {}
+
+          @Override
+          public CompletableFuture<Optional<LogbookCommand.ReferencePlays>> finish(long elapsedMs) {
+            return plays;
+          }
+
+          @Override
+          public int percentDone() {
+            return 40;
+          }
+        });
+    begin();
+    session.giveUp();
+    until("comparing", () -> session.status().phase() == Phase.COMPARING);
+    assertThat(session.status().comparedPercent()).isEqualTo(40);
+    assertThat(session.status().score()).isNull();
+    assertThat(session.debrief()).isEmpty();
+
+    PlayOutcome outcome = PlayOutcomes.of(session.reducer().progress());
+    plays.complete(Optional.of(new LogbookCommand.ReferencePlays(outcome, outcome)));
+
+    until("the result", () -> session.status().phase() == Phase.OVER);
+    assertThat(session.debrief().orElseThrow().cost().note()).isNotNull();
+    assertThat(cluster.asked().reversed().subList(0, 2))
+        .<Class<?>>extracting(Object::getClass)
+        .containsExactly(LogbookCommand.FinalScore.class, LogbookCommand.ReferencePlays.class);
   }
 }

@@ -17,6 +17,8 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRun;
+import io.lifeboat.console.application.training.drill.debrief.Cost;
+import io.lifeboat.console.application.training.drill.debrief.Debrief;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.file.BuiltInDrills;
 import io.lifeboat.console.application.training.drill.file.RequestGroup;
@@ -44,7 +46,8 @@ class HarmsTest {
                 new PlayOutcome.Second(
                     SERVED, 0, second < refusingSeconds ? Map.of("search", 40L) : Map.of()))
             .toList();
-    return new PlayOutcome(seconds, 0L, 0, 0, 0, List.of(steps), List.of(), List.of());
+    return new PlayOutcome(
+        seconds, 0L, 0, 0, 0, List.of(steps), List.of(), List.of(NodeId.of(3)), List.of());
   }
 
   private static DrillRun refusingSearches(DrillRun run, int seconds) {
@@ -117,5 +120,25 @@ class HarmsTest {
     DrillRun run = DrillRun.model().trainee(new ReferencePlays(reference(0), reference(0)));
 
     assertThat(run.course().references()).isNull();
+  }
+
+  @Test
+  void goodPlaySaysThatItsFaultStruckAnotherNode() {
+    DrillRun run = DrillRun.model().script(new ReferencePlays(reference(0), reference(0)));
+
+    assertThat(ENGLISH.format(Cost.of(run.course()).goodTitle()))
+        .isEqualTo("A good play, in which the fault struck n3");
+  }
+
+  @Test
+  void writeCountsAsLastStep() {
+    DrillRun run =
+        DrillRun.begun()
+            .solved()
+            .trainee(new OperatorCommand.ClientWrite("note", "done"))
+            .end(DrillEnd.DONE);
+
+    assertThat(ENGLISH.format(Debrief.of(run.fold(), run.course()).reasons().decision()))
+        .contains("Your last step was “Write key note”");
   }
 }
