@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that a random trainee gives besides the solution.
+ * A command that a random trainee gives in addition to the solution.
  *
  * @param undo takes it back later; null if nothing does, or nothing needs to
  */

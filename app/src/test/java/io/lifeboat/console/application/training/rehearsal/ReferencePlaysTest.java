@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Plays that meet every task, and are told apart only by what they cost. */
+/** Plays that meet every task, and differ only in what they cost. */
 @Tag("slow")
 @Timeout(300)
 class ReferencePlaysTest {

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.Facts;
+import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.ReplicasMsg;
@@ -89,7 +90,8 @@ class NodePanelModelTest {
   void processOfStartingNodeIsNotKnownToRun() {
     ConsoleState state = Facts.healthy(3).add(new Fact.NodeStarting(NodeId.of(4))).state();
 
-    assertThat(of(state, 4).checks()).allMatch(row -> row.value().key() == UiMsg.NOT_KNOWN);
+    assertThat(of(state, 4).checks())
+        .allMatch(row -> row.value().key() == EvidenceMsg.CHECK_NOT_KNOWN);
   }
 
   @Test
