@@ -71,9 +71,8 @@ class SavedChoicesTest extends GuiTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Respond to your first alarm,false", "Diagnose a network fault,true"})
-  void onlyHarderDrillShowsDetailsAndNoneSavesThem(String drill, boolean showsDetails)
-      throws Exception {
+  @CsvSource({"Respond to your first alarm", "Diagnose a network fault"})
+  void drillShowsLinksAndLeavesDetailsOff(String drill) throws Exception {
     VisitedConsole console = VisitedConsole.open(ClusterConfig.defaults(7).withSize(3), folder);
     try {
       adopt(console.stage());
@@ -82,7 +81,7 @@ class SavedChoicesTest extends GuiTest {
       await("the briefing", () -> isThere("drill-begin"));
       awaitFrames();
       assertThat(isThere("show-links")).isTrue();
-      assertThat(isThere("show-safety")).isEqualTo(showsDetails);
+      assertThat(isThere("show-safety")).isFalse();
     } finally {
       console.quit();
     }
