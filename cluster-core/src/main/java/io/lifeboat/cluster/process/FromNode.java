@@ -30,6 +30,7 @@ sealed interface FromNode {
       boolean knowsLeader,
       long lastWrite,
       long stagedRestore,
+      long clearedIndex,
       long catchUpProgress,
       Map<Long, Long> digests,
       long storedBytes,

@@ -246,6 +246,7 @@ final class HostedNode implements LeaderListener {
             process.hasKnownLeader(),
             process.probe().lastWrite(),
             process.probe().stagedRestore(),
+            process.probe().clearedIndex(),
             process.catchUpProgress(),
             replica.newDigests(),
             process.probe().storedBytes(),

@@ -35,6 +35,7 @@ final class RemoteReplica implements ReplicaView {
     new TreeMap<>(status.digests()).forEach(reported::onApplied);
     lastWrite = status.lastWrite();
     stagedRestore = status.stagedRestore();
+    reported.clearCorruption(status.clearedIndex());
   }
 
   void update(FromNode.Value value) {

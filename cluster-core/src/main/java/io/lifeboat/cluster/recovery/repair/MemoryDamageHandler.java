@@ -124,8 +124,11 @@ public final class MemoryDamageHandler {
     }
   }
 
+  /** After a restore, the node is still suspected, but it answers clients and may lead. */
   private void transferLeadership(NodeHandle handle, NodeProcess process) {
-    if (!handingOver.isDone() || process.lastReport().role() != Role.LEADER) {
+    if (!handingOver.isDone()
+        || process.lastReport().role() != Role.LEADER
+        || !process.probe().isCorrupted()) {
       return;
     }
     handingOver =

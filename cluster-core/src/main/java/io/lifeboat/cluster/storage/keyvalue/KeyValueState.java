@@ -299,6 +299,17 @@ final class KeyValueState {
     return keys.isEmpty() ? null : keys.get(random.nextInt(keys.size()));
   }
 
+  /** Whether a changed entry was found. */
+  boolean hasChangedEntries() {
+    return !changed.isEmpty();
+  }
+
+  /** Whether this entry is changed or was found to be. Nobody is notified. */
+  boolean isChanged(String key) {
+    ChecksummedEntry kept = entries.get(key);
+    return (kept != null && !kept.isIntact(key)) || changed.contains(key);
+  }
+
   private boolean isIntact(String key, @Nullable ChecksummedEntry kept) {
     if (!changed.isEmpty() && changed.contains(key)) {
       return false;

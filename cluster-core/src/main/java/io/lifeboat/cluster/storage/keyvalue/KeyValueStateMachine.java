@@ -111,8 +111,7 @@ public final class KeyValueStateMachine {
               // One reference changes, so a local read never sees a part of the backup.
               state = restored;
               probe.undo.restart(index);
-              probe.attach(restored);
-              probe.onBackupRestored();
+              probe.onBackupRestored(index, restored);
               probe.onWrite(index);
             });
     probe.setStagedRestore(staged.id());

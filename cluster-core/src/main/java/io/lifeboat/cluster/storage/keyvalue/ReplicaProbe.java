@@ -39,6 +39,7 @@ public final class ReplicaProbe implements ReplicaView {
   private final List<ChangedEntry> changes = new ArrayList<>();
   private @Nullable Consumer<ChangedEntry> whenChanged;
   private volatile boolean wasChanged;
+  private volatile long clearedIndex;
 
   /** Called by the replica after it applied the command at {@code index}. */
   public synchronized void onApplied(long index, long digest) {
@@ -71,16 +72,43 @@ public final class ReplicaProbe implements ReplicaView {
     corruptor.attach(next);
   }
 
-  /** Called when a backup has replaced the entries, including those that were changed. */
-  void onBackupRestored() {
-    wasChanged = false;
+  /** Called when a backup has replaced all entries but the settings. */
+  void onBackupRestored(long index, KeyValueState restored) {
+    synchronized (changes) {
+      attach(restored);
+      if (!restored.hasChangedEntries()) {
+        clearCorruption(index);
+      }
+    }
   }
 
-  /** Reports an entry that was changed in memory, found by the replica or by a check of a copy. */
+  /** Notes that the restore at this index left no changed entry. A repeated call does nothing. */
+  public void clearCorruption(long index) {
+    synchronized (changes) {
+      if (index != clearedIndex) {
+        clearedIndex = index;
+        wasChanged = false;
+      }
+    }
+  }
+
+  /** The argument of the last {@link #clearCorruption}, or 0. */
+  public long clearedIndex() {
+    return clearedIndex;
+  }
+
+  /**
+   * Reports an entry that was changed in memory, found by the replica or by a check of a copy. A
+   * check can outlast the state that it reads, and its findings then no longer count.
+   */
   @Override
   public void reportCorruption(ChangedEntry change) {
     Consumer<ChangedEntry> listener;
     synchronized (changes) {
+      KeyValueState now = state;
+      if (now != null && !now.isChanged(change.key())) {
+        return;
+      }
       wasChanged = true;
       listener = whenChanged;
       if (listener == null && changes.size() < CHANGES_KEPT) {

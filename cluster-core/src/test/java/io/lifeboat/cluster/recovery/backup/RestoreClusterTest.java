@@ -111,6 +111,10 @@ class RestoreClusterTest {
             """);
     assertThat(keptValue(data, "n1")).isNotEqualTo("1");
     assertThat(results(facts)).anyMatch(result -> result.contains("before-restore-1; restart"));
+    assertThat(facts.stream().dropWhile(fact -> !(fact instanceof Fact.BackupRestored)))
+        .as("only a transfer that was under way may follow the restore")
+        .filteredOn(Fact.LeaderElected.class::isInstance)
+        .hasSizeLessThan(3);
   }
 
   @Test

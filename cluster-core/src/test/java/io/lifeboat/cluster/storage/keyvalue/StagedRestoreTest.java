@@ -10,6 +10,7 @@ import io.atomix.storage.buffer.HeapBuffer;
 import io.lifeboat.cluster.storage.keyvalue.RestoreAnswer.Status;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -191,6 +192,43 @@ class StagedRestoreTest {
 
     assertThat(Snapshots.entriesOf(machine)).containsExactly(A, B, level);
     assertThat(probe.digestAt(index)).hasValue(RestoreStep.digestOf(List.of(A, B, level)));
+  }
+
+  /** Damages the key, and returns what a comparison will report of it. */
+  private ChangedEntry damage(String key) {
+    put(key);
+    probe.tamper().changeSilently(key, new Random(1));
+    return new ChangedEntry(key, 1, 2);
+  }
+
+  private void restore() {
+    long id = staged();
+    apply(new RestoreStep.Commit(id, DIGEST, id, true));
+  }
+
+  @Test
+  void restoreEndsCorruptionEvenIfEarlierCheckReportsLater() {
+    ChangedEntry found = damage("a");
+    probe.reportCorruption(found);
+    assertThat(probe.isCorrupted()).isTrue();
+
+    restore();
+    probe.reportCorruption(found);
+
+    assertThat(probe.isCorrupted()).isFalse();
+    assertThat(probe.clearedIndex()).isEqualTo(index);
+    probe.reportCorruption(damage("a"));
+    assertThat(probe.isCorrupted()).isTrue();
+  }
+
+  @Test
+  void corruptedSettingOutlastsRestore() {
+    var _ = damage("lifeboat/level");
+    probe.scrub();
+
+    restore();
+
+    assertThat(probe.isCorrupted()).isTrue();
   }
 
   @Test
