@@ -132,9 +132,10 @@ class HarmSearchTest {
             });
 
     assertThat(witnesses).as("the good play passes, so that all three are played").hasSize(3);
-    OracleHarm good = OracleHarm.of(witnesses.get(0));
-    OracleHarm own = OracleHarm.of(witnesses.get(1));
-    OracleHarm nothing = OracleHarm.of(witnesses.get(2));
+    long lengthMs = OracleHarm.lengthMs(witnesses.get(1));
+    OracleHarm good = OracleHarm.of(witnesses.get(0), lengthMs);
+    OracleHarm own = OracleHarm.of(witnesses.get(1), lengthMs);
+    OracleHarm nothing = OracleHarm.of(witnesses.get(2), lengthMs);
     WorkloadSettings load = drill.initialCluster().workload();
     boolean isHarmful = own.hasClearlyMoreThan(nothing, good);
     boolean hasLoss =

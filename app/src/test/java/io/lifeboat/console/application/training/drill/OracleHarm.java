@@ -12,6 +12,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.ClientAction;
 import io.lifeboat.cluster.model.DueRequests;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,7 +44,10 @@ record OracleHarm(
   private static final String RESTORE = "restore";
   private static final String NOT_SENT = "not sent";
 
-  static OracleHarm of(OracleWitness witness) {
+  /**
+   * @param leastMs a play that ended sooner counts as if its last load had lasted until then
+   */
+  static OracleHarm of(OracleWitness witness, long leastMs) {
     long from = commandTimes(witness, LogbookCommand.BeginDrill.class).getFirst();
     long to = commandTimes(witness, LogbookCommand.EndDrill.class).getFirst();
     Multiset<String> notServed = TreeMultiset.create();
@@ -68,6 +72,9 @@ record OracleHarm(
       int sent = slots.count(slot * DueRequests.SLOT_MS);
       notServed.add(NOT_SENT, 2 * sent < usual ? usual - sent : 0);
     }
+    WorkloadSettings last = witness.all(Fact.WorkloadChanged.class).getLast().settings();
+    int unsentAtEnd = Math.max(0, rate - (last.enabled() ? last.operationsPerSecond() : 0));
+    notServed.add(NOT_SENT, (int) (unsentAtEnd * Math.max(0, leastMs - lengthMs(witness)) / 1_000));
     due.put(NOT_SENT, (double) rate);
     int stops =
         witness

@@ -15,41 +15,24 @@ import io.lifeboat.cluster.concurrent.ChangeSignal;
 import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
-import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.scenario.Step;
-import io.lifeboat.cluster.scenario.StepAction;
-import io.lifeboat.console.application.command.ScenarioCompatibility;
-import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.MalfunctionKind;
-import io.lifeboat.console.application.state.alarm.AlarmKind;
-import io.lifeboat.console.application.state.narration.Wording;
-import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.debrief.Debrief;
-import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.file.Drill;
-import io.lifeboat.console.application.training.drill.file.DrillCluster;
-import io.lifeboat.console.application.training.drill.file.DrillTask;
-import io.lifeboat.console.application.training.drill.file.Malfunction;
-import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.play.DrillStatus.Phase;
-import io.lifeboat.console.application.training.drill.score.Checklist;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.DrillScore;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
-import io.lifeboat.console.application.training.drill.score.TaskState;
 import io.lifeboat.console.application.training.drill.score.TaskState.Stage;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +42,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,7 +93,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private final ChangeSignal changes;
   private final DrillClock clock;
 
-  private final List<MalfunctionKind> drawnKinds;
+  private final DrillStatusFactory statuses;
   private volatile boolean isBriefing;
   private volatile boolean isWatched = true;
   private volatile boolean hasInjectedAll;
@@ -141,8 +123,6 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private CompletableFuture<Optional<ReferencePlays>> comparison =
       CompletableFuture.completedFuture(Optional.empty());
   private @Nullable DrillScore result;
-  private Set<MalfunctionKind> choicesFor = Set.of();
-  private List<MalfunctionKind> choices = List.of();
 
   private DrillSession(
       Cluster cluster, Drill drill, long seed, LongSupplier nanoTime, boolean isBriefing) {
@@ -152,9 +132,9 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     this.nanoTime = nanoTime;
     this.isBriefing = isBriefing;
     this.clock = new DrillClock(isBriefing && drill.isOnCall());
-    this.drawnKinds = drill.selectMalfunctions(seed).stream().map(Malfunction::kind).toList();
-    this.status = createView(reducer, 0);
+    this.statuses = new DrillStatusFactory(drill, seed);
     this.director = new DrillDirector(drill, seed, this::submit);
+    this.status = createView(reducer, 0);
     this.openedNanos = nanoTime.getAsLong();
     this.heardNanos = openedNanos;
     this.awakeNanos = cluster.environment().nanoTime();
@@ -466,10 +446,10 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
   private void checkReadiness(long now) {
     boolean writes = drill.initialCluster().workload().enabled();
     boolean served = reducer.actualState().service().leaderReady() && (hasFirstWrite || !writes);
-    obstacle = unsupportedStepReason();
+    obstacle = DrillReadiness.unsupportedStepReason(drill, seed, cluster.config());
     if (obstacle != null) {
       phase = Phase.FAILED;
-    } else if (isBriefing && preparesBackup()) {
+    } else if (isBriefing && DrillReadiness.preparesBackup(drill)) {
       openedNanos = nanoTime.getAsLong();
     } else if (served) {
       phase = Phase.PREPARING;
@@ -479,41 +459,6 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     } else {
       failOnTimeout();
     }
-  }
-
-  /** Such a preparation waits, or a restore would undo the writes of the whole briefing. */
-  private boolean preparesBackup() {
-    return !drill.needsTerminal()
-        && drill.preparation().stream()
-            .anyMatch(step -> step.action() instanceof StepAction.Fixed(OperatorCommand.BackUp _));
-  }
-
-  /** A drill is refused before it starts, so that it does not fail half-way. */
-  private @Nullable Text unsupportedStepReason() {
-    List<Step> steps = new ArrayList<>(drill.preparation());
-    drill.selectMalfunctions(seed).forEach(malfunction -> steps.addAll(malfunction.steps()));
-    return ScenarioCompatibility.findProblem(
-            steps, cluster.config().engine(), cluster.config().hosting().placement())
-        .or(() -> DrillCluster.missingProgram(drill))
-        .orElse(null);
-  }
-
-  /**
-   * Waits until alarms from the start of the cluster have cleared, because they would look like
-   * malfunctions. A drill may start with a node that is down.
-   */
-  private static boolean hasActiveAlarm(ConsoleState state) {
-    return state.alarms().active().stream()
-        .anyMatch(line -> line.clearedMicros() == null && line.key().kind() != AlarmKind.NODE_DOWN);
-  }
-
-  /**
-   * The metrics show a restart of the preparation for some seconds, which would page the trainee.
-   */
-  private static boolean isStillScrapedAsDown(ConsoleState state) {
-    return Stream.of(MemberMetric.DOWN, MemberMetric.SEND_FAILURES)
-        .flatMap(metric -> state.run().deployment().external().exceeding(metric).keySet().stream())
-        .anyMatch(state.topology().running()::contains);
   }
 
   private void failOnTimeout() {
@@ -535,10 +480,7 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     }
     answersUntil = Math.min(answersUntil, now + ANSWER_LIMIT_MICROS);
     boolean answered = unanswered.get() == 0 || now >= answersUntil;
-    boolean calm =
-        reducer.actualState().service().leaderReady()
-            && !hasActiveAlarm(reducer.actualState())
-            && !isStillScrapedAsDown(reducer.actualState());
+    boolean calm = DrillReadiness.isCalm(reducer.actualState());
     if (!answered || !calm) {
       restSince = now;
       failOnTimeout();
@@ -612,78 +554,16 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
     DrillScore score = result != null || progress == null ? result : ScoreCalculator.of(progress);
     ReferenceSource source = references;
     Phase shown = visiblePhase(progress);
-    boolean isStopped =
-        progress != null && (progress.end() != null || progress.time().holds().isHeld());
-    // An instructor may add malfunctions of other kinds.
-    Set<MalfunctionKind> kinds = EnumSet.noneOf(MalfunctionKind.class);
-    kinds.addAll(drawnKinds);
-    if (progress != null) {
-      progress.malfunctions().forEach(each -> kinds.add(each.kind()));
-    }
-    if (!kinds.equals(choicesFor) || choices.isEmpty()) {
-      choicesFor = kinds;
-      choices = DiagnosisChoices.forDrill(drill, kinds, seed);
-    }
-    return new DrillStatus(
-        drill.id(),
-        seed,
-        drill.grade(),
-        shown == Phase.OVER && !drill.isOnCall() ? drill.title() : drill.titleWhilePlayed(),
-        story(due.traineeState()),
-        drill.limits().timeMs(),
-        drill.passPercent(),
-        shown,
-        workplace(progress, shown),
-        progress != null && isStopped ? progress.time().nowMicros() : now,
-        progress == null ? null : (Long) progress.time().begunMicros(),
-        progress == null ? null : (Long) progress.time().deadlineMicros(),
-        progress == null
-            ? List.of()
-            : progress.tasks().stream().filter(DrillSession::isKnown).toList(),
-        progress == null ? Checklist.EMPTY : visibleChecklist(due, progress, shown),
-        progress == null ? List.of() : progress.response().diagnoses(),
-        progress == null || workplace(progress, shown) == Workplace.TERMINAL_ONLY
-            ? Outstanding.NOTHING
-            : Outstanding.seenBy(due.traineeState(), progress, director.awaitsChecklist()),
-        due.traineeState().members().all().stream().sorted().toList(),
-        !drill.needsTerminal() || drill.asksForDiagnosis() || drill.isPlannedChange()
-            ? choices
-            : List.of(),
-        progress != null && progress.isVoid() ? DrillFormatter.endReason(progress.end()) : obstacle,
-        progress == null ? null : progress.end(),
-        score == null ? 0 : score.points(),
-        shown == Phase.COMPARING && source != null ? source.percentDone() : 0,
-        shown == Phase.OVER ? score : null);
-  }
-
-  private BilingualText story(ConsoleState state) {
-    List<Text> advice = DrillFormatter.upgradeAdvice(drill, state);
-    Text story = Text.of(DrillMsg.TASK_LINE, drill.story());
-    return advice.isEmpty()
-        ? drill.story()
-        : BilingualText.of(advice.stream().reduce(story, Wording::joinSentences));
-  }
-
-  private Checklist visibleChecklist(DrillReducer due, DrillProgress progress, Phase shown) {
-    if (shown == Phase.OVER) {
-      return Checklist.of(progress);
-    }
-    return workplace(progress, shown) == Workplace.TERMINAL_ONLY
-        ? Checklist.unseen(progress)
-        : Checklist.seenBy(due.traineeState(), progress);
-  }
-
-  private Workplace workplace(@Nullable DrillProgress progress, Phase shown) {
-    Stream<DrillTask> open =
-        progress == null
-            ? drill.tasks().stream()
-            : progress.tasks().stream().filter(task -> !task.stage().isOver()).map(TaskState::task);
-    if (!drill.needsTerminal() || shown == Phase.OVER || shown == Phase.FAILED) {
-      return Workplace.CONSOLE;
-    }
-    return open.anyMatch(task -> task.standard() instanceof Standard.KeyNames)
-        ? Workplace.TERMINAL_ONLY
-        : Workplace.TERMINAL;
+    return statuses.create(
+        due.traineeState(),
+        progress,
+        now,
+        new DrillStatusFactory.Run(
+            shown,
+            obstacle,
+            score,
+            shown == Phase.COMPARING && source != null ? source.percentDone() : 0,
+            director.awaitsChecklist()));
   }
 
   private Phase visiblePhase(@Nullable DrillProgress progress) {
@@ -694,10 +574,6 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
       return phase;
     }
     return isBriefing ? Phase.BRIEFING : phase == Phase.RUNNING ? Phase.PREPARING : phase;
-  }
-
-  private static boolean isKnown(TaskState task) {
-    return task.stage() != Stage.WAITING || task.task().standard() instanceof Standard.Standing;
   }
 
   /** Stops the thread. The cluster keeps running. Idempotent. */

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill.score;
 import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.ReferencePlays;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.PlayOutcome;
 import io.lifeboat.cluster.command.PlayOutcome.Irreversible;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -143,9 +144,24 @@ public final class Harms {
   }
 
   private Harm withheld() {
-    long tolerated = TOLERATED_SECONDS * progress.left().start().workload().operationsPerSecond();
-    boolean isOwn = mostOfReferences(PlayOutcome::withheld) == 0 && trainee.withheld() > tolerated;
-    return compare(Kind.WITHHELD, null, PlayOutcome::withheld, isOwn);
+    int usual = progress.left().start().workload().operationsPerSecond();
+    long excused = TOLERATED_SECONDS * usual + mostOfReferences(PlayOutcome::withheld);
+    if (references != null && references.good().withheld() > 0) {
+      PlayOutcome good = references.good();
+      long longer = trainee.seconds().size() + SLACK_SECONDS - good.seconds().size();
+      excused += Math.max(0, longer) * (usual - lowestLoad(good, usual));
+    }
+    return compare(Kind.WITHHELD, null, PlayOutcome::withheld, trainee.withheld() > excused);
+  }
+
+  private static int lowestLoad(PlayOutcome play, int usual) {
+    return play.actions().stream()
+        .map(PlayOutcome.Action::command)
+        .mapToInt(command ->
+            command instanceof OperatorCommand.SetWorkload(WorkloadSettings load)
+                ? (load.enabled() ? load.operationsPerSecond() : 0)
+                : usual)
+        .reduce(usual, Math::min);
   }
 
   /** Where a reference play was without a reserve too, more of it is slowness. */

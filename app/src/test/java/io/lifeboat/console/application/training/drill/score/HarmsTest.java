@@ -10,10 +10,12 @@ import io.lifeboat.cluster.command.PlayOutcome;
 import io.lifeboat.cluster.command.PlayOutcome.Irreversible;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.degradation.ShopRequest;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.training.drill.DrillRun;
@@ -81,6 +83,42 @@ class HarmsTest {
     assertThat(Harms.mainOf(run.course()))
         .extracting(Harm::group)
         .containsExactly(RequestGroup.SEARCH);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "the good play kept the load, 100, true",
+    "the good play lowered it a little, 90, true",
+    "the good play stopped it for less time, 0, false"
+  })
+  void stoppedLoadIsOwnUnlessGoodPlayNeededAsMuch(String name, int goodPercent, boolean isOwn) {
+    WorkloadSettings usual = BuiltInDrills.load("left-on").initialCluster().workload();
+    WorkloadSettings stopped = usual.withEnabled(false);
+    int rate = usual.operationsPerSecond() * goodPercent / 100;
+    Command lower =
+        new OperatorCommand.SetWorkload(rate == 0 ? stopped : usual.withOperationsPerSecond(rate));
+    PlayOutcome good =
+        new PlayOutcome(
+            reference(0).seconds(),
+            0L,
+            0,
+            10L * (usual.operationsPerSecond() - rate),
+            0,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(new PlayOutcome.Action(30_000, lower)));
+    DrillRun run =
+        begun()
+            .trainee(new OperatorCommand.SetWorkload(stopped))
+            .tell(new Fact.WorkloadChanged(stopped))
+            .shop(60, _ -> SERVED)
+            .end(DrillEnd.FINISHED)
+            .script(new ReferencePlays(reference(0), good));
+
+    assertThat(Harms.ownOf(run.course()))
+        .extracting(Harm::kind)
+        .isEqualTo(isOwn ? List.of(Harm.Kind.WITHHELD) : List.of());
   }
 
   @Test
