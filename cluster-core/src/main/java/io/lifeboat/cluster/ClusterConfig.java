@@ -8,6 +8,7 @@ import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.Strategy;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -51,7 +52,8 @@ public record ClusterConfig(
     EngineKind engine,
     Hosting hosting,
     Access access,
-    TimeMode time) {
+    TimeMode time,
+    SystemDescription system) {
 
   public static final int DEFAULT_SIZE = 5;
   public static final int DEFAULT_ELECTION_TIMEOUT_MS = 500;
@@ -72,6 +74,9 @@ public record ClusterConfig(
   public ClusterConfig {
     strategies = ImmutableSet.copyOf(strategies);
     require(size >= 1 && size <= MAX_SIZE, "nodes must be from 1 to 9, not " + size);
+    require(
+        system.sites().isEmpty() || system.size() == size,
+        "the system has " + system.size() + " nodes, not " + size);
     require(
         electionTimeoutMs >= MIN_ELECTION_TIMEOUT_MS
             && electionTimeoutMs <= MAX_ELECTION_TIMEOUT_MS,
@@ -106,7 +111,8 @@ public record ClusterConfig(
         EngineKind.ATOMIX,
         Hosting.THREADS,
         Access.FULL,
-        TimeMode.REAL);
+        TimeMode.REAL,
+        SystemDescription.NONE);
   }
 
   public ClusterConfig withSize(int nodes) {
@@ -177,6 +183,26 @@ public record ClusterConfig(
     return with(draft -> draft.time = other);
   }
 
+  /** Returns a copy with this system and, if it has sites, their number of nodes. */
+  public ClusterConfig withSystem(SystemDescription other) {
+    return with(draft -> {
+      draft.system = other;
+      draft.size = other.sites().isEmpty() ? size : other.size();
+    });
+  }
+
+  /** The election timeout for a system that chooses none. It follows the tuning guide of etcd. */
+  public static int electionTimeoutMsFor(SystemDescription system) {
+    return Math.max(
+        DEFAULT_ELECTION_TIMEOUT_MS,
+        SystemDescription.ROUND_TRIPS_PER_TIMEOUT * system.longestRoundTripMs());
+  }
+
+  /** The heartbeat interval that goes with {@link #electionTimeoutMsFor}. */
+  public static int heartbeatMsFor(SystemDescription system) {
+    return Math.max(DEFAULT_HEARTBEAT_MS, system.longestRoundTripMs());
+  }
+
   private ClusterConfig with(Consumer<Draft> change) {
     Draft draft = new Draft(this);
     change.accept(draft);
@@ -200,6 +226,7 @@ public record ClusterConfig(
     private Hosting hosting;
     private Access access;
     private TimeMode time;
+    private SystemDescription system;
 
     Draft(ClusterConfig of) {
       size = of.size;
@@ -217,6 +244,7 @@ public record ClusterConfig(
       hosting = of.hosting;
       access = of.access;
       time = of.time;
+      system = of.system;
     }
 
     ClusterConfig toConfig() {
@@ -235,7 +263,8 @@ public record ClusterConfig(
           engine,
           hosting,
           access,
-          time);
+          time,
+          system);
     }
   }
 

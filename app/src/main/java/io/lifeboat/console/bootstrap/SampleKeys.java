@@ -28,6 +28,7 @@ final class SampleKeys {
    */
   static boolean suit(ClusterConfig config) {
     return config.dataDirectory() == null
+        && config.system().keys().isEmpty()
         && config.workload().enabled()
         && !config.engine().isExternal();
   }

@@ -7,11 +7,14 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.scenario.SystemFiles;
 import io.lifeboat.console.application.http.HttpGateway;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.DataOption;
@@ -20,12 +23,16 @@ import io.lifeboat.console.cli.common.FlushOptions;
 import io.lifeboat.console.cli.common.HostingOptions;
 import io.lifeboat.console.cli.common.Logging;
 import io.lifeboat.console.cli.common.OptionValues;
+import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.Range;
 import io.lifeboat.console.cli.common.UserErrorException;
 import io.lifeboat.console.cli.policy.PolicyCheck;
 import io.lifeboat.console.cli.policy.ToleranceOptions;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,6 +42,9 @@ final class ClusterOptions {
   @Option(names = "--nodes", paramLabel = "N", description = "${cli.option-nodes}")
   @Range(min = 1, max = ClusterConfig.MAX_SIZE)
   private @Nullable Integer nodes;
+
+  @Option(names = "--system", paramLabel = "FILE", description = "${sites.option-system}")
+  private @Nullable String systemFile;
 
   @Mixin private final EngineOptions engine = new EngineOptions();
 
@@ -51,7 +61,7 @@ final class ClusterOptions {
       paramLabel = "MS",
       description = "${cli.option-election-timeout}")
   @Range(min = ClusterConfig.MIN_ELECTION_TIMEOUT_MS, max = ClusterConfig.MAX_ELECTION_TIMEOUT_MS)
-  private int electionTimeoutMs = ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS;
+  private @Nullable Integer electionTimeoutMs;
 
   @Option(names = "--heartbeat", paramLabel = "MS", description = "${cli.option-heartbeat}")
   private @Nullable Long heartbeatMs;
@@ -140,18 +150,16 @@ final class ClusterOptions {
   }
 
   ClusterConfig cluster() throws UserErrorException, BadScenarioException {
-    int heartbeat =
-        heartbeatMs == null
-            ? electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT
-            : OptionValues.inRange(
-                "--heartbeat", heartbeatMs, ClusterConfig.MIN_HEARTBEAT_MS, electionTimeoutMs / 2);
     EngineKind asked = engine.asked();
     Hosting hosts = hosting.orElse(Hosting.THREADS);
     DataOption stored = DataOption.of(data, hosts);
-    int usualSize = tolerance == null ? ClusterConfig.DEFAULT_SIZE : tolerance.nodes();
+    SystemDescription system = systemFile == null ? stored.system() : readSystem(systemFile);
+    int electionMs =
+        electionTimeoutMs == null ? ClusterConfig.electionTimeoutMsFor(system) : electionTimeoutMs;
     return ClusterConfig.defaults(seed)
-        .withSize(stored.nodes(nodes == null ? usualSize : nodes, nodes != null))
-        .withTimeouts(electionTimeoutMs, heartbeat)
+        .withSize(size(stored, system))
+        .withSystem(system)
+        .withTimeouts(electionMs, heartbeatMs(electionMs, system))
         .withWorkload(WorkloadSettings.SHOP)
         .withDataDirectory(stored.directory())
         .withFlushOnCommit(flush.flushes(data != null, false))
@@ -161,5 +169,41 @@ final class ClusterOptions {
         .withAccess(Access.FULL.withRole(role))
         .withEngine(stored.engine(asked == null ? EngineKind.ATOMIX : asked, asked != null))
         .withPolicy(ToleranceOptions.policy(policy));
+  }
+
+  private int size(DataOption stored, SystemDescription system) throws UserErrorException {
+    int usual = tolerance == null ? ClusterConfig.DEFAULT_SIZE : tolerance.nodes();
+    int size =
+        stored.nodes(
+            nodes != null ? nodes : system.size() > 0 ? system.size() : usual, nodes != null);
+    if (system.size() > 0 && size != system.size()) {
+      throw new UserErrorException(SiteMsg.OTHER_SIZE, system.size(), size);
+    }
+    return size;
+  }
+
+  private int heartbeatMs(int electionMs, SystemDescription system) throws UserErrorException {
+    if (heartbeatMs != null) {
+      return OptionValues.inRange(
+          "--heartbeat", heartbeatMs, ClusterConfig.MIN_HEARTBEAT_MS, electionMs / 2);
+    }
+    return electionTimeoutMs == null
+        ? ClusterConfig.heartbeatMsFor(system)
+        : electionMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT;
+  }
+
+  /** A file takes precedence over a shipped system of the same name. */
+  private static SystemDescription readSystem(String requested)
+      throws UserErrorException, BadScenarioException {
+    Optional<Path> file = PathArgument.find(requested, List.of(".json"));
+    try {
+      return file.isPresent()
+          ? SystemFiles.load(file.get())
+          : SystemFiles.findShipped(requested)
+              .orElseThrow(() ->
+                  new UserErrorException(SiteMsg.UNKNOWN_SYSTEM, requested, SystemFiles.SHIPPED));
+    } catch (IOException e) {
+      throw UserErrorException.cannotRead(requested, e);
+    }
   }
 }

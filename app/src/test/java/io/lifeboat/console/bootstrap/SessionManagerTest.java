@@ -19,6 +19,7 @@ import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.OpenFileRules;
@@ -223,7 +224,10 @@ class SessionManagerTest {
   @Test
   void newClusterClosesPreviousCluster() {
     try (Session next =
-        sessions.replaceOwn(own, new NewClusterSettings(EngineKind.PAXOS, 3, false, false, 500))) {
+        sessions.replaceOwn(
+            own,
+            new NewClusterSettings(
+                EngineKind.PAXOS, 3, false, false, 500, SystemDescription.NONE))) {
       assertThat(next.visibleCluster().config().algorithm()).isEqualTo(Algorithm.PAXOS);
       assertThat(phase(own)).isEqualTo(Phase.STOPPED);
       assertThat(sessions.hasBackgroundSession()).isFalse();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.RunLimits;
@@ -51,9 +52,9 @@ class DataOptionTest {
     assertThat(opened)
         .map(DataOptionTest::kind)
         .containsExactly(
-            new StoredCluster(3, EngineKind.PAXOS, ToleranceLevel.HIGH),
-            new StoredCluster(3, EngineKind.PAXOS, ToleranceLevel.HIGH),
-            new StoredCluster(3, EngineKind.PAXOS, ToleranceLevel.NONE));
+            new StoredCluster(3, EngineKind.PAXOS, ToleranceLevel.HIGH, SystemDescription.NONE),
+            new StoredCluster(3, EngineKind.PAXOS, ToleranceLevel.HIGH, SystemDescription.NONE),
+            new StoredCluster(3, EngineKind.PAXOS, ToleranceLevel.NONE, SystemDescription.NONE));
   }
 
   @ParameterizedTest
@@ -103,7 +104,8 @@ class DataOptionTest {
     Files.writeString(file, "\ufeffnodes = 3 \r\ntolerance=High \r\n", StandardCharsets.UTF_16LE);
     open();
     assertThat(kind(opened.getFirst()))
-        .isEqualTo(new StoredCluster(3, EngineKind.ATOMIX, ToleranceLevel.HIGH));
+        .isEqualTo(
+            new StoredCluster(3, EngineKind.ATOMIX, ToleranceLevel.HIGH, SystemDescription.NONE));
 
     note("nodes=3\ntolerance=hihg\n");
     assertThat(open()).isEqualTo(ExitCode.USAGE);
@@ -130,7 +132,8 @@ class DataOptionTest {
     assertThat(second.code()).as(second.output()).isZero();
     assertThat(report).content().containsPattern("\"flushOnCommit\" ?: ?true");
     assertThat(StoredCluster.read(data))
-        .contains(new StoredCluster(1, EngineKind.ATOMIX, ToleranceLevel.HIGH));
+        .contains(
+            new StoredCluster(1, EngineKind.ATOMIX, ToleranceLevel.HIGH, SystemDescription.NONE));
   }
 
   @Test
@@ -164,7 +167,7 @@ class DataOptionTest {
   }
 
   private static StoredCluster kind(ClusterConfig config) {
-    return new StoredCluster(config.size(), config.engine(), config.tolerance());
+    return new StoredCluster(config.size(), config.engine(), config.tolerance(), config.system());
   }
 
   private Path note(String text) throws IOException {

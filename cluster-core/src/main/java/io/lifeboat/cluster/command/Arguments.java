@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Arguments(Map<String, Object> values) {
   public static final String NODE = "node";
+  public static final String SITE = "site";
   public static final String DURATION = "durationMs";
   public static final String EVEN_IF_LAST = "evenIfLast";
   public static final Arguments NONE = new Arguments(Map.of());
@@ -64,6 +65,11 @@ public record Arguments(Map<String, Object> values) {
       return node;
     }
     throw new IllegalStateException("No node among " + values.keySet());
+  }
+
+  /** The name of the site of a command that is aimed at one. */
+  public String site() {
+    return String.valueOf(values.get(SITE));
   }
 
   public boolean isTrue(String name) {

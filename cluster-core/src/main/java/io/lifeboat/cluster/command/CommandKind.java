@@ -64,6 +64,9 @@ public enum CommandKind implements CommandType {
   REMOVE_NODE(on(NODE, OperatorCommand.RemoveNode.class).in(Family.MEMBERSHIP)),
   REPLACE_NODE(on(NODE, OperatorCommand.ReplaceNode.class).in(Family.MEMBERSHIP)),
   RECOVER_QUORUM(on(NODE, OperatorCommand.RecoverQuorum.class).when(EXISTS)),
+  FENCE_SITE(
+      on(Description.Targets.SITE, OperatorCommand.FenceSite.class)
+          .effect(Description.Effect.STOPS_SITE)),
 
   // Load and clients
   WORKLOAD(on(CLUSTER, OperatorCommand.SetWorkload.class)),

@@ -27,6 +27,8 @@ public record Description(
     NODES,
     /** A node that is not a member yet. */
     NEW_NODE,
+    /** One site: the component {@code site}. */
+    SITE,
     /** Two groups of nodes. */
     GROUPS,
     /** Directions between endpoints, and kinds of messages. */
@@ -81,6 +83,10 @@ public record Description(
     STOPS_NODE,
     /** All nodes on its host stop. */
     STOPS_HOST,
+    /** All nodes in its site stop. */
+    STOPS_SITE,
+    /** Its site reaches no other. */
+    CUTS_SITE,
     /** The node is away for a while, and returns by itself. */
     PAUSES_NODE,
     ISOLATES_NODE,

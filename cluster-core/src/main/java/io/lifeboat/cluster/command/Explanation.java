@@ -4,6 +4,7 @@ import static io.lifeboat.cluster.text.Template.Argument.LIST;
 import static io.lifeboat.cluster.text.Template.Argument.MILLIS;
 import static io.lifeboat.cluster.text.Template.Argument.NUMBER;
 import static io.lifeboat.cluster.text.Template.Argument.TEXT;
+import static io.lifeboat.cluster.text.Template.Argument.TYPED;
 
 import io.lifeboat.cluster.text.Template;
 import java.util.List;
@@ -338,10 +339,10 @@ public enum Explanation implements Template {
   RECORD_BITS_CHANGED(TEXT, NUMBER, NUMBER, NUMBER, NUMBER),
   NO_SUCH_KEY(TEXT),
   STORES_DIFFER(TEXT),
-  VALUE_CHANGED(TEXT, TEXT, TEXT, TEXT),
+  VALUE_CHANGED(TEXT, TYPED, TYPED, TYPED),
   WRONG_WRITE_PENDING(TEXT),
   ENDED_BEFORE_WRITE(TEXT),
-  APPLIED_WRONGLY(TEXT, NUMBER, TEXT, TEXT, TEXT),
+  APPLIED_WRONGLY(TEXT, NUMBER, TYPED, TYPED, TYPED),
 
   // Findings of scans
   FILES_DAMAGED,
@@ -362,7 +363,7 @@ public enum Explanation implements Template {
   LOST_VOTE(TEXT),
   BAD_CONFIGURATION(TEXT),
   CHANGED_SINCE_STOP(TEXT),
-  CHANGED_VALUE(TEXT),
+  CHANGED_VALUE(TYPED),
   BAD_CHECKSUMS(TEXT),
   VOTE_FILE_DAMAGED(TEXT),
   SOUND(NUMBER),
@@ -444,7 +445,7 @@ public enum Explanation implements Template {
   RESTART_AFTER_RESTORE(TEXT, TEXT),
 
   // Clients' requests
-  READ_VALUE(TEXT, NUMBER),
+  READ_VALUE(TYPED, NUMBER),
   READ_NOTHING,
   SEARCH_TOO_LONG(NUMBER),
   FROM_WRONG_REPLICA(TEXT, TEXT),
@@ -530,7 +531,15 @@ public enum Explanation implements Template {
   NOT_REPLICATED,
   NOT_REPLICATED_USE_LOCAL,
   LOCAL_SETTING_NOT_KEPT(TEXT),
-  LEVEL_WITHOUT_POLICY;
+  LEVEL_WITHOUT_POLICY,
+  NO_SITES,
+  NO_SUCH_SITE(TYPED, LIST),
+  SITE_IS_LOST(TEXT),
+  SITE_IS_CUT(TEXT),
+  SITE_DOES_NOT_ANSWER(TEXT),
+  SITE_NODES_DOWN(LIST),
+  SITE_FENCED(LIST),
+  SITE_IS_FENCED(TEXT);
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
   private final List<Argument> arguments;

@@ -13,6 +13,7 @@ import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RetryMode;
+import io.lifeboat.cluster.model.SystemDescription;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -54,6 +55,14 @@ public sealed interface NemesisCommand extends Command {
   /** Kills every node on this node's host. */
   @JsonTypeName("lose-host")
   record LoseHost(NodeId node, long durationMs) implements Inject {}
+
+  /** Kills every node in a site. Its clients move to another one. */
+  @JsonTypeName("lose-site")
+  record LoseSite(String site, long durationMs) implements Inject {}
+
+  /** Cuts every link between a site and the others. Its clients stay. */
+  @JsonTypeName("cut-site")
+  record CutSite(String site, long durationMs) implements Inject {}
 
   /** Makes a node's process leak memory until the heap is full. */
   @JsonTypeName("exhaust-memory")
@@ -411,14 +420,28 @@ public sealed interface NemesisCommand extends Command {
    * @param key the key; empty lets the seed choose
    * @param evenIfLast whether fewer than a majority of intact copies may remain
    * @param initial the value to write first if no replica has the key, or null
+   * @param value the wrong value; null flips a bit
    */
   @JsonTypeName("change-state")
   record ChangeState(
       NodeId node,
       String key,
       boolean evenIfLast,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String initial)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String initial,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String value)
       implements Inject {
+
+    public ChangeState(NodeId node, String key, boolean evenIfLast, @Nullable String initial) {
+      this(node, key, evenIfLast, initial, null);
+    }
+
+    /** Damages the system's first key, or else the price. */
+    public static ChangeState ofSample(SystemDescription system, NodeId node, boolean evenIfLast) {
+      return system.keys().entrySet().stream()
+          .findFirst()
+          .map(key -> new ChangeState(node, key.getKey(), evenIfLast, key.getValue()))
+          .orElseGet(() -> ofPrice(node, evenIfLast));
+    }
 
     /** Turns a price of 100 into 900. The load never overwrites that key. */
     public static ChangeState ofPrice(NodeId node, boolean evenIfLast) {

@@ -128,7 +128,13 @@ public sealed interface OperatorCommand extends Command {
    * at a time.
    */
   @JsonTypeName("add-node")
-  record AddNode(NodeId node) implements OperatorCommand {}
+  record AddNode(NodeId node, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String site)
+      implements OperatorCommand {
+    /** It joins in its own site if it has one, and otherwise in the one with the fewest members. */
+    public AddNode(NodeId node) {
+      this(node, null);
+    }
+  }
 
   /** Removes a server from the configuration and deletes its files. One change at a time. */
   @JsonTypeName("remove-node")
@@ -136,7 +142,20 @@ public sealed interface OperatorCommand extends Command {
 
   /** Adds {@code with}, and removes {@code node} as soon as the new one votes. */
   @JsonTypeName("replace-node")
-  record ReplaceNode(NodeId node, NodeId with) implements OperatorCommand {}
+  record ReplaceNode(
+      NodeId node, NodeId with, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String site)
+      implements OperatorCommand {
+    /**
+     * The new node joins in its own site if it is a spare, and otherwise in that of the old one.
+     */
+    public ReplaceNode(NodeId node, NodeId with) {
+      this(node, with, null);
+    }
+  }
+
+  /** Turns off the nodes of a site, even of one that does not answer, so that none returns. */
+  @JsonTypeName("fence-site")
+  record FenceSite(String site) implements OperatorCommand {}
 
   /**
    * The last resort without a quorum: this node becomes a cluster of one with its own log, and all

@@ -18,9 +18,10 @@ public interface LocalNodeProcess extends NodeProcess, FaultPoints {
   <T> CompletableFuture<T> runWithState(Function<ReplicaProbe, T> task);
 
   @Override
-  default CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(String key, long seed) {
+  default CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(
+      String key, @Nullable String value, long seed) {
     return runWithState(
-        probe -> Optional.ofNullable(probe.tamper().changeSilently(key, new Random(seed))));
+        probe -> Optional.ofNullable(probe.tamper().changeSilently(key, value, new Random(seed))));
   }
 
   @Override

@@ -56,7 +56,8 @@ public interface NodeProcess {
   void reconnectMember(NodeId member);
 
   /** Changes a value in the replica's memory. The result is empty when there is no such key. */
-  CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(String key, long seed);
+  CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(
+      String key, @Nullable String value, long seed);
 
   /**
    * Makes the replica apply its next write wrongly (of that key, unless it is null), and reports

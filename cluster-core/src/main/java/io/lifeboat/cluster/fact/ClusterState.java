@@ -7,12 +7,14 @@ import io.lifeboat.cluster.model.NodeMap;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.quorum.Connectivity;
 import io.lifeboat.cluster.quorum.ElectionWinner;
 import io.lifeboat.cluster.quorum.KnownDamage;
 import io.lifeboat.cluster.quorum.MemberConfiguration;
 import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.cluster.quorum.NodeState;
+import io.lifeboat.cluster.quorum.SiteOutlook;
 import io.lifeboat.cluster.quorum.Topology;
 import java.util.Collection;
 import java.util.List;
@@ -32,7 +34,8 @@ public record ClusterState(
     Membership members,
     @Nullable ElectionWinner elected,
     Connectivity links,
-    KnownDamage damage) {
+    KnownDamage damage,
+    SystemDescription system) {
   /** The state before any fact. */
   public static final ClusterState BLANK = of(Algorithm.RAFT, List.of());
 
@@ -44,7 +47,8 @@ public record ClusterState(
         Membership.of(MemberConfiguration.initial(voters)),
         null,
         Connectivity.FULL,
-        KnownDamage.NONE);
+        KnownDamage.NONE,
+        SystemDescription.NONE);
   }
 
   /** The state after another fact; the same object when the fact changes nothing. */
@@ -98,6 +102,7 @@ public record ClusterState(
     return select(node ->
         NodeState.canParticipate(node(node).status(), node(node).role())
             && !links.isUnreachable(node)
+            && !system.isDark(node)
             && !isRecoveringAcceptor(node));
   }
 
@@ -116,6 +121,10 @@ public record ClusterState(
         available(),
         links.unusableLinks(),
         select(this::isDamaged).or(damage.endangered()));
+  }
+
+  public SiteOutlook sites() {
+    return new SiteOutlook(system, topology());
   }
 
   // The leader
@@ -153,22 +162,27 @@ public record ClusterState(
   ClusterState with(NodeId node, NodeState next) {
     return next.equals(nodes.get(node))
         ? this
-        : new ClusterState(algorithm, nodes.with(node, next), members, elected, links, damage);
+        : new ClusterState(
+            algorithm, nodes.with(node, next), members, elected, links, damage, system);
   }
 
   ClusterState with(Membership next) {
-    return new ClusterState(algorithm, nodes, next, elected, links, damage);
+    return new ClusterState(algorithm, nodes, next, elected, links, damage, system);
   }
 
   public ClusterState with(Connectivity next) {
-    return new ClusterState(algorithm, nodes, members, elected, next, damage);
+    return new ClusterState(algorithm, nodes, members, elected, next, damage, system);
   }
 
   public ClusterState with(KnownDamage next) {
-    return new ClusterState(algorithm, nodes, members, elected, links, next);
+    return new ClusterState(algorithm, nodes, members, elected, links, next, system);
+  }
+
+  public ClusterState with(SystemDescription next) {
+    return new ClusterState(algorithm, nodes, members, elected, links, damage, next);
   }
 
   ClusterState withElected(@Nullable ElectionWinner next) {
-    return new ClusterState(algorithm, nodes, members, next, links, damage);
+    return new ClusterState(algorithm, nodes, members, next, links, damage, system);
   }
 }

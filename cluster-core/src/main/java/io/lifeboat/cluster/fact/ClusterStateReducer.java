@@ -4,12 +4,14 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.quorum.Connectivity;
 import io.lifeboat.cluster.quorum.ElectionWinner;
 import io.lifeboat.cluster.quorum.KnownDamage;
 import io.lifeboat.cluster.quorum.MemberConfiguration;
 import io.lifeboat.cluster.quorum.Membership;
 import java.util.List;
+import java.util.Objects;
 
 /** Says what each fact changes in a {@link ClusterState}. */
 final class ClusterStateReducer {
@@ -24,8 +26,10 @@ final class ClusterStateReducer {
           withTerm(state, f.node(), f.term()).with(members.withCommit(f.node(), f.commitIndex()));
       case Fact.ClusterStarting f ->
           ClusterState.of(f.engine().algorithm(), f.nodes())
-              .with(KnownDamage.none(f.engine().isExternal()));
+              .with(KnownDamage.none(f.engine().isExternal()))
+              .with(Objects.requireNonNullElse(f.system(), SystemDescription.NONE));
 
+      case Fact.SystemChanged f -> state.with(f.system());
       case Fact.NodeStarting f -> onStarting(state, f.node());
       case Fact.NodeStarted f -> onStarted(state, f);
       case Fact.NodeFrozen f -> withStatus(state, f.node(), NodeStatus.FROZEN);

@@ -63,6 +63,7 @@ import io.lifeboat.cluster.model.StepEvent;
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
@@ -103,12 +104,29 @@ public sealed interface Fact {
       boolean flushOnCommit,
       long seed,
       EngineKind engine,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean simulated)
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean simulated,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SystemDescription system)
       implements Fact {
+    /** A cluster without a system of the user's. */
+    public ClusterStarting(
+        List<NodeId> nodes,
+        int electionTimeoutMs,
+        int heartbeatMs,
+        boolean flushOnCommit,
+        long seed,
+        EngineKind engine,
+        boolean simulated) {
+      this(nodes, electionTimeoutMs, heartbeatMs, flushOnCommit, seed, engine, simulated, null);
+    }
+
     public ClusterStarting {
       nodes = List.copyOf(nodes);
     }
   }
+
+  /** A node was given its site, or a site's state has changed. */
+  @JsonTypeName("system-changed")
+  record SystemChanged(SystemDescription system) implements Fact {}
 
   @JsonTypeName("cluster-stopped")
   record ClusterStopped() implements Fact {}

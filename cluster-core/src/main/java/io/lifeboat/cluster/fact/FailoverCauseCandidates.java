@@ -118,7 +118,7 @@ record FailoverCauseCandidates(List<Candidate> list) {
       case RestartNode(NodeId node, long _) -> withStarted(key, FailoverCause.RESTART, node, true);
       case RollingRestart _ -> withStarted(key, FailoverCause.RESTART, null, false);
       case RemoveNode(NodeId node) -> withStarted(key, FailoverCause.REMOVE, node, true);
-      case ReplaceNode(NodeId node, NodeId _) -> withStarted(key, FailoverCause.REMOVE, node, true);
+      case ReplaceNode c -> withStarted(key, FailoverCause.REMOVE, c.node(), true);
       case StepDown(NodeId node) -> withStarted(key, FailoverCause.STEP_DOWN, node, true);
       case StopNode(NodeId node) -> withStarted(key, FailoverCause.STOP, node, true);
       case TransferLeadership _ -> withStarted(key, FailoverCause.TRANSFER, null, true);

@@ -242,7 +242,7 @@ public final class FailoverTracker {
   private static @Nullable FailoverCause linkCutCause(FaultKind fault) {
     return switch (fault) {
       case ISOLATE -> FailoverCause.ISOLATE;
-      case PARTITION, BRIDGE, MAJORITIES_RING -> FailoverCause.PARTITION;
+      case PARTITION, BRIDGE, MAJORITIES_RING, SITE_CUT -> FailoverCause.PARTITION;
       case LINKS -> FailoverCause.LINK_FAULT;
       default -> null;
     };

@@ -9,13 +9,19 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes a shape as a JSON Schema of draft 7, which editors support best. The schema has each word
- * in its plain spelling only, and no rule that depends on another field.
+ * in its plain spelling only, and no rule that depends on another field, except for the names of a
+ * system.
  */
 public final class JsonSchema {
   /** The field of a file that names its schema for an editor. */
   public static final String FIELD = "$schema";
 
   private final ObjectNode definitions = node();
+
+  /** Whether any text may name a node, and not only its id. */
+  private boolean takesOwnNames = true;
+
+  private boolean hasOwnNames;
 
   private JsonSchema() {}
 
@@ -27,6 +33,15 @@ public final class JsonSchema {
     schema.put("allowComments", true).put("allowTrailingCommas", true);
     schema.setAll(writer.object(document));
     schema.withObjectProperty("properties").set(FIELD, type("string"));
+    if (writer.hasOwnNames) {
+      // Only a system brings names, so a misspelt target in any other file is still found.
+      writer.takesOwnNames = false;
+      ObjectNode withSystem = node();
+      withSystem.putArray("required").add("system");
+      ArrayNode places = schema.putObject("if").putArray("anyOf").add(withSystem);
+      places.add(withTag(node(), "cluster", withSystem));
+      schema.set("else", writer.object(document).put("additionalProperties", true));
+    }
     schema.set("definitions", writer.definitions);
     return JsonMappers.INDENTED.writeValueAsString(schema);
   }
@@ -50,10 +65,17 @@ public final class JsonSchema {
       case Shape.WordList<?> list -> array(list.words(), 1, list.words().meanings().size());
       case Shape.ListOf list -> array(list.item(), list.least(), list.most());
       case Shape.Obj object -> objectOrShorthand(object);
+      case Shape.MapOf map ->
+          type("object")
+              .put("maxProperties", map.most())
+              .set("additionalProperties", write(map.value()));
       case Shape.Tagged tagged -> reference(tagged);
       case Shape.AnyOf any -> {
         ObjectNode schema = node();
-        any.options().forEach(option -> schema.withArrayProperty("anyOf").add(write(option)));
+        hasOwnNames |= any.options().contains(Shape.Text.OWN_NAME);
+        any.options().stream()
+            .filter(option -> takesOwnNames || !option.equals(Shape.Text.OWN_NAME))
+            .forEach(option -> schema.withArrayProperty("anyOf").add(write(option)));
         yield schema;
       }
     };
@@ -86,10 +108,11 @@ public final class JsonSchema {
   }
 
   private ObjectNode reference(Shape.Tagged tagged) {
-    if (!definitions.has(tagged.id())) {
-      definitions.set(tagged.id(), tagged(tagged));
+    String id = tagged.id() + (takesOwnNames ? "" : "-without-system");
+    if (!definitions.has(id)) {
+      definitions.set(id, tagged(tagged));
     }
-    return node().put("$ref", "#/definitions/" + tagged.id());
+    return node().put("$ref", "#/definitions/" + id);
   }
 
   /** With a condition for each kind, an editor offers and checks only the fields of that kind. */

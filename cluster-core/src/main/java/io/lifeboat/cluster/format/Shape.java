@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.format;
 
+import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.Collection;
 import java.util.Collections;
@@ -34,7 +35,10 @@ public sealed interface Shape {
    *
    * @param expected describes it in an error message
    */
-  record Text(Phrase expected, int mostChars) implements Shape {}
+  record Text(Phrase expected, int mostChars) implements Shape {
+    /** The name of a node or of a site, which only a file with a system may have. */
+    public static final Text OWN_NAME = new Text(FileError.A_NAME.of(), 16);
+  }
 
   /** A user's key or value, which may be blank. Its length is in code points. */
   record AnyText(Phrase expected, int leastChars, int mostChars) implements Shape {}
@@ -139,6 +143,9 @@ public sealed interface Shape {
       return new Tagged(otherId, what, tag, changed);
     }
   }
+
+  /** An object whose fields the user names. */
+  record MapOf(Shape value, int most) implements Shape {}
 
   /** Any of these. The parser tells them apart. */
   record AnyOf(List<Shape> options) implements Shape {

@@ -49,7 +49,9 @@ public enum FaultKind {
   /** A node's process gets the processor only for moments. */
   STARVED_HOST,
   /** A client writes so much that the store grows towards its quota. */
-  GROWTH;
+  GROWTH,
+  SITE_LOST,
+  SITE_CUT;
 
   /** Whether it leaves a replica's data wrong until a repair, although the fault has ended. */
   public boolean isDamage() {

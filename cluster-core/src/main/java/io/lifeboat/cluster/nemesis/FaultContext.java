@@ -148,10 +148,10 @@ public final class FaultContext {
   }
 
   /** Ends the node's process at once, without a fault that would start it again. */
-  public void killProcess() {
-    faults.completeAll(node(), Explanation.NODE_WAS_KILLED.of(), id, FaultKind.FREEZE);
-    parts.processes().terminate(handle(), NodeStatus.KILLED);
-    cluster.publish(new Fact.NodeKilled(node(), null), id);
+  public void killProcess(NodeHandle handle) {
+    faults.completeAll(handle.node(), Explanation.NODE_WAS_KILLED.of(), id, FaultKind.FREEZE);
+    parts.processes().terminate(handle, NodeStatus.KILLED);
+    cluster.publish(new Fact.NodeKilled(handle.node(), null), id);
   }
 
   /** Acts once, when the next new member votes. A later call, or healing all, cancels it. */

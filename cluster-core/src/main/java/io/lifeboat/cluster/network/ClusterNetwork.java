@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.network;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import io.atomix.cluster.MemberId;
 import io.atomix.utils.net.Address;
@@ -8,7 +9,9 @@ import io.lifeboat.cluster.environment.SerialExecutor;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.Link;
+import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SystemDescription;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -25,6 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +60,11 @@ public final class ClusterNetwork {
   private final long requestTimeoutMs;
   private final long seed;
   private volatile LinkMatrix matrix = LinkMatrix.WHOLE;
+  private volatile SystemDescription system = SystemDescription.NONE;
+
+  /** The time from one site to another, for the links that connect two. */
+  private volatile Map<Link, Long> distanceNanos = Map.of();
+
   private volatile Runnable onChange = () -> {};
   private volatile @Nullable RemoteFaults remote;
   private volatile Set<Link> disturbed = Set.of();
@@ -134,6 +143,30 @@ public final class ClusterNetwork {
     return endpointsByPort.get(port);
   }
 
+  public SystemDescription system() {
+    return system;
+  }
+
+  /** Gives the links their normal delays. Messages in flight keep theirs. */
+  public void setSystem(SystemDescription next) {
+    List<NodeId> all = Stream.concat(Stream.of(NodeId.CLIENT), NodeId.ALL.stream()).toList();
+    system = next;
+    distanceNanos =
+        LinkShapes.between(all, all).stream()
+            .filter(link -> next.roundTripMs(link.from(), link.to()) > 0)
+            .collect(
+                ImmutableMap.toImmutableMap(
+                    link -> link,
+                    link ->
+                        TimeUnit.MILLISECONDS.toNanos(next.roundTripMs(link.from(), link.to()))
+                            / 2));
+    onChange.run();
+  }
+
+  private long distanceNanos(NodeId from, NodeId to) {
+    return distanceNanos.isEmpty() ? 0 : distanceNanos.getOrDefault(new Link(from, to), 0L);
+  }
+
   public LinkMatrix matrix() {
     return matrix;
   }
@@ -145,7 +178,7 @@ public final class ClusterNetwork {
   }
 
   private void applyFaultRules() {
-    Set<String> faults = new HashSet<>();
+    Set<String> faults = new HashSet<>(Set.of(DelayedMessage.BY_DISTANCE));
     matrix.rules().forEach(rule -> faults.add(rule.fault()));
     traps.forEach(trap -> faults.add(trap.fault()));
     lanes.values().forEach(lane -> lane.retainFaults(faults));
@@ -155,9 +188,14 @@ public final class ClusterNetwork {
   // Messages
 
   /**
-   * Whether a message can be delivered directly, because no fault affects this direction of the
-   * link.
+   * Whether a message can be delivered directly, because neither a fault nor a distance affects
+   * this direction of the link.
    */
+  public boolean isImmediate(NodeId from, NodeId to) {
+    return distanceNanos(from, to) == 0 && isFaultFree(from, to);
+  }
+
+  /** Whether no fault affects this direction of the link. */
   public boolean isFaultFree(NodeId from, NodeId to) {
     if (!disturbed.isEmpty() && disturbed.contains(new Link(from, to))) {
       return false;
@@ -167,17 +205,20 @@ public final class ClusterNetwork {
       return false;
     }
     LinkQueue lane = lanes.isEmpty() ? null : lanes.get(new Link(from, to));
-    return lane == null || lane.isIdle();
+    return lane == null || lane.isIdle() || distanceNanos(from, to) > 0;
   }
 
   /** Whether a message needs no queue, because neither a fault nor the clock delays it. */
   boolean isDirect(NodeId from, NodeId to) {
-    return gate.isOpen() && isFaultFree(from, to);
+    return gate.isOpen() && isImmediate(from, to);
   }
 
-  /** Whether only the clock makes messages between these two take the way through a queue. */
+  /**
+   * Whether only the clock or the distance makes messages between these two take the way through a
+   * queue.
+   */
   boolean isOnlyPaced(NodeId one, NodeId other) {
-    return !gate.isOpen()
+    return (!gate.isOpen() || distanceNanos(one, other) > 0)
         && matrix.faultsOn(one, other) == null
         && matrix.faultsOn(other, one) == null;
   }
@@ -216,6 +257,7 @@ public final class ClusterNetwork {
     DelayedMessage delayed =
         new DelayedMessage(
             id, message, request, environment().nanoTime(), clockMicros.getAsLong(), deliver);
+    delayed.delay(DelayedMessage.BY_DISTANCE, distanceNanos(from, to));
     return lane.send(delayed, () -> rules(from, to), this::interceptorFor, gate::admit);
   }
 
@@ -228,7 +270,7 @@ public final class ClusterNetwork {
     if (!message.answer()) {
       counters.countSent(message.from(), message.to(), message.what().kind());
     }
-    if (isFaultFree(message.from(), message.to())) {
+    if (isImmediate(message.from(), message.to())) {
       deliver.run();
     } else if (!transmit(message, deliver, () -> {})) {
       counters.countCut(message.from(), message.to());
@@ -356,7 +398,7 @@ public final class ClusterNetwork {
     addresses.forEach((from, address) -> {
       entries.add(new NetworkMap.Entry(from, address.host(), address.port(), isRefusing(from)));
       addresses.keySet().stream()
-          .filter(to -> !to.equals(from) && !isFaultFree(from, to))
+          .filter(to -> !to.equals(from) && !isImmediate(from, to))
           .forEach(to -> faulty.add(new Link(from, to)));
     });
     return new NetworkMap(entries, matrix.cutLinks(), faulty, refusedLinks);

@@ -22,6 +22,10 @@ final class DelayedMessage {
   /** The id that is used when the {@link MessageGate} holds or delays the message. */
   static final String BY_CLOCK = "clock";
 
+  /** The id of the normal delay between two sites. */
+  static final String BY_DISTANCE = "distance";
+
+  private static final Set<String> NORMAL = ImmutableSet.of(BY_CLOCK, BY_DISTANCE);
   private static final Set<String> WITHOUT_FAULT =
       ImmutableSet.of(BY_HAND, BY_CLOCK, InFlightMessage.HELD_BY_STEP);
 
@@ -126,9 +130,9 @@ final class DelayedMessage {
     holders.remove(InFlightMessage.HELD_BY_STEP);
   }
 
-  /** Whether nothing but the clock keeps it from arriving at once. */
-  boolean waitsOnlyForClock() {
-    return Sets.union(holders, addedNanos.keySet()).equals(Set.of(BY_CLOCK));
+  /** Whether nothing but the clock or the distance keeps it from arriving at once. */
+  boolean waitsNormally() {
+    return isHeldOrDelayed() && NORMAL.containsAll(Sets.union(holders, addedNanos.keySet()));
   }
 
   void removeHold(String holder) {
@@ -151,7 +155,7 @@ final class DelayedMessage {
   InFlightMessage toInFlightMessage() {
     Set<String> faults = new TreeSet<>(addedNanos.keySet());
     faults.addAll(holders);
-    faults.remove(BY_CLOCK);
+    faults.removeAll(NORMAL);
     List<String> names = new ArrayList<>(faults);
     Long due =
         holders.size() > (isPaused() ? 1 : 0)

@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded queue of messages in flight, for one direction of a link with faults. Delayed messages
- * keep their order, as on one TCP connection. Reordered and held messages are overtaken. If the
- * queue is full, a new message is lost, like a packet at a full router.
+ * A bounded queue of messages in flight, for one direction of a link with faults or a distance.
+ * Delayed messages keep their order, as on one TCP connection. Reordered and held messages are
+ * overtaken. If the queue is full, a new message is lost, like a packet at a full router.
  */
 final class LinkQueue {
   static final int MESSAGES = 4_096;
@@ -230,7 +230,7 @@ final class LinkQueue {
   }
 
   synchronized void collectInFlight(List<InFlightMessage> seen) {
-    select(delayed -> !delayed.waitsOnlyForClock())
+    select(delayed -> !delayed.waitsNormally())
         .forEach(delayed -> seen.add(delayed.toInFlightMessage()));
   }
 

@@ -24,6 +24,7 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.quorum.Connectivity;
@@ -113,6 +114,16 @@ public final class ClusterContext {
     return NotOffered.hasOwnClock(config.engine(), config.hosting().placement());
   }
 
+  /** The user's own system as it is now. Callable from any thread. */
+  public SystemDescription system() {
+    return network.system();
+  }
+
+  public void setSystem(SystemDescription next, @Nullable CommandId cause) {
+    network.setSystem(next);
+    publish(new Fact.SystemChanged(next), cause);
+  }
+
   // Nodes
 
   /** Adds a node. */
@@ -167,7 +178,12 @@ public final class ClusterContext {
 
   /** The members, their links and their known damage. Call this on the conductor's thread. */
   public Topology topology() {
-    return monitor.state(this, isDamaged).topology();
+    return state().topology();
+  }
+
+  /** What the conductor knows of the cluster. Call this on its thread. */
+  public ClusterState state() {
+    return monitor.state(this, isDamaged);
   }
 
   /** Whether an external engine's own hashes put this replica in doubt. */
@@ -177,7 +193,7 @@ public final class ClusterContext {
 
   /** Why this command is impossible now. Call this on the conductor's thread. */
   public Optional<Outcome.Fail> refusal(Command command) {
-    ClusterState now = monitor.state(this, isDamaged);
+    ClusterState now = state();
     return Refusals.of(
         command,
         switch (command) {

@@ -87,7 +87,8 @@ final class ClusterStateMonitor {
         Connectivity.FULL
             .withOnlyCut(context.network.matrix().cutLinks())
             .withRefused(reported.links().refused()),
-        KnownDamage.NONE.withDistrusted(suspects));
+        KnownDamage.NONE.withDistrusted(suspects),
+        context.system());
   }
 
   /** The leader's configuration or, without a leader, the newest one. */

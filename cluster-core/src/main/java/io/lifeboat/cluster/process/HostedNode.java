@@ -173,7 +173,7 @@ final class HostedNode implements LeaderListener {
       case NodeRequest.TakeOver _ -> process.acquireLeadership().thenRun(() -> {});
       case NodeRequest.StepDown _ -> process.stepDown();
       case NodeRequest.StartElection _ -> process.startElection();
-      case NodeRequest.ChangeSilently(String key, long seed) -> process.corruptValue(key, seed);
+      case NodeRequest.ChangeSilently c -> process.corruptValue(c.key(), c.value(), c.seed());
       case NodeRequest.ApplyRightly _ -> process.cancelPutCorruption();
       case NodeRequest.ApplyEffect(String fault, long amount) ->
           process.apply((NodeEffect) Faults.named(fault).orElseThrow(), amount);

@@ -27,7 +27,7 @@ sealed interface NodeRequest {
 
   record StartElection() implements NodeRequest {}
 
-  record ChangeSilently(String key, long seed) implements NodeRequest {}
+  record ChangeSilently(String key, @Nullable String value, long seed) implements NodeRequest {}
 
   record ApplyRightly() implements NodeRequest {}
 

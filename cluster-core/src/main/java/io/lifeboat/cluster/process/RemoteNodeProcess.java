@@ -94,9 +94,10 @@ sealed class RemoteNodeProcess implements ExternalNodeProcess {
   }
 
   @Override
-  public CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(String key, long seed) {
+  public CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(
+      String key, @Nullable String value, long seed) {
     return channel
-        .request(new NodeRequest.ChangeSilently(key, seed), StateCorruptor.Change.class)
+        .request(new NodeRequest.ChangeSilently(key, value, seed), StateCorruptor.Change.class)
         .thenApply(Optional::ofNullable);
   }
 

@@ -1,6 +1,8 @@
 package io.lifeboat.cluster.refusal;
 
+import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
@@ -8,6 +10,7 @@ import io.lifeboat.cluster.fact.ClusterState;
 import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.refusal.rules.MemberRules;
 import io.lifeboat.cluster.refusal.rules.NodeRules;
+import io.lifeboat.cluster.refusal.rules.SiteRules;
 import java.util.Optional;
 
 /** Gives a command's refusal. The console and the conductor both ask, each with what it knows. */
@@ -16,6 +19,24 @@ public final class Refusals {
 
   /** Empty if the cluster would try the command. */
   public static Optional<Outcome.Fail> of(Command command, ClusterState state) {
+    return bySites(command, new SiteRules(state)).or(() -> byNodes(command, state));
+  }
+
+  private static Optional<Outcome.Fail> bySites(Command command, SiteRules sites) {
+    return switch (command) {
+      case OperatorCommand.FenceSite c -> sites.fence(c.site());
+      case OperatorCommand.AddNode c -> sites.requireRoom(c.node(), c.site(), null);
+      case OperatorCommand.ReplaceNode c -> sites.requireRoom(c.with(), c.site(), c.node());
+      case OperatorCommand.RemoveNode _ -> Optional.empty();
+      default ->
+          sites.state().system().hasSites()
+                  && CommandType.of(command).description().targets().isNode()
+              ? sites.requireReachable(Arguments.of(command).node())
+              : Optional.empty();
+    };
+  }
+
+  private static Optional<Outcome.Fail> byNodes(Command command, ClusterState state) {
     NodeRules nodes = new NodeRules(state);
     MemberRules members = new MemberRules(state, nodes);
     return switch (command) {

@@ -34,6 +34,7 @@ import io.lifeboat.cluster.membership.LeadershipTransfers;
 import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.membership.RollingRestart;
+import io.lifeboat.cluster.membership.SiteOperations;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Strategy;
 import io.lifeboat.cluster.model.SwitchName;
@@ -113,6 +114,7 @@ final class ClusterComponents {
   final ValueSampler values;
   final SilentProcessMonitor silent;
   final @Nullable ExternalParts external;
+  final boolean isNew;
 
   /** Null if the cluster runs on the machine's clock. */
   final @Nullable ClockCommands clock;
@@ -136,6 +138,9 @@ final class ClusterComponents {
     this.network = LocalNodeFactory.createNetwork(config, tcp, threads.network, facts);
     members.stream().filter(node -> !tcp.has(node)).forEach(network::reserve);
     this.context = new ClusterContext(config, facts, data, tcp, network, threads.conductor);
+    network.setSystem(config.system());
+    // A request may cross to the leader's site, and from there to another one.
+    long distanceMs = 2L * config.system().longestRoundTripMs();
     ReplicaArbiter arbiter = new ReplicaArbiter();
     copiedIndices.forEach(arbiter::onStateCopied);
     this.wrong = new WrongReplicas(context, arbiter, switchesOn::contains);
@@ -144,7 +149,7 @@ final class ClusterComponents {
     this.client =
         program == null
             ? ((EmbeddedEngine) context.engine)
-                .connect(network, tcp, ATTEMPT_TIMEOUT_MS, wrong::barred)
+                .connect(network, tcp, ATTEMPT_TIMEOUT_MS + distanceMs, wrong::barred)
             : program.cluster.client();
     StaleReader replicas =
         new StaleReader(
@@ -166,7 +171,7 @@ final class ClusterComponents {
             facts,
             threads.workload,
             ClusterNetwork.CLIENT_TIMEOUT_MS,
-            UNAVAILABLE_AFTER_MS);
+            UNAVAILABLE_AFTER_MS + distanceMs);
     String run = Long.toString(environment.millis(), Character.MAX_RADIX);
     String loadPrefix = Fact.KeysDeleted.LOAD_PREFIX + run + "/";
     String ownKeys = loadPrefix + "k";
@@ -330,7 +335,11 @@ final class ClusterComponents {
         new OperatorCommands(
             context,
             new OperatorCommands.Members(
-                processes, rollingRestart, new LeadershipTransfers(context), membership),
+                processes,
+                rollingRestart,
+                new LeadershipTransfers(context),
+                membership,
+                new SiteOperations(context, processes, faults)),
             clientSide,
             new LogCommands(context, compactions, scans, states),
             new OperatorCommands.Recovery(scans, comparison, repairs, backups, quorum),
@@ -345,7 +354,7 @@ final class ClusterComponents {
             nemesis,
             new SwitchCommands(context, switchesOn, degradation, security),
             clock);
-    addMembers(members);
+    this.isNew = !addMembers(members);
     switchesOn.addAll(NotOffered.switchesOf(config.engine(), config.tolerance()));
     if (config.strategies().contains(Strategy.BACKUP) && program == null) {
       switchesOn.add(SwitchName.SCHEDULED_BACKUP);
@@ -407,7 +416,8 @@ final class ClusterComponents {
     return repairs.isKnownDamaged(node);
   }
 
-  private void addMembers(List<NodeId> members) throws IOException {
+  /** Returns whether they have run before. */
+  private boolean addMembers(List<NodeId> members) throws IOException {
     // If one member has a log, the others must have had one too.
     boolean ranBefore = false;
     for (NodeId node : members) {
@@ -417,5 +427,6 @@ final class ClusterComponents {
     for (NodeId node : members) {
       context.addNode(node).restoreMembership(!context.config.nodes().contains(node), ranBefore);
     }
+    return ranBefore;
   }
 }

@@ -155,6 +155,8 @@ final class ClusterConductor implements AutoCloseable {
       threads.scheduleEvery(DIGESTS_MS, components.nodes::sample);
       threads.scheduleEvery(DIGESTS_MS, components.silent::check);
       CompletableFuture.allOf(starting)
+          .thenCompose(
+              _ -> new SystemStart(components.context, components.outside).run(components.isNew))
           .whenComplete((done, error) -> {
             if (error == null) {
               all.complete(null);

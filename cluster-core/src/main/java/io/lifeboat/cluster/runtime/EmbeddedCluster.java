@@ -28,6 +28,7 @@ import io.lifeboat.cluster.history.HistoryWriter;
 import io.lifeboat.cluster.model.ClusterReport;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
@@ -148,6 +149,7 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
           DataDirectory.open(config.dataDirectory(), config.size(), config.engine());
       directory = data;
       startHistoryFile(data);
+      SystemDescription system = data.adoptSystem(config.system());
       facts.offer(
           FactRecord.CONDUCTOR,
           new Fact.ClusterStarting(
@@ -157,10 +159,11 @@ public final class EmbeddedCluster implements AuditedCluster, ClientPort {
               config.flushOnCommit() || config.engine().has(EngineKind.Trait.ALWAYS_FLUSHES),
               config.seed(),
               config.engine(),
-              config.time() == TimeMode.SIMULATED));
+              config.time() == TimeMode.SIMULATED,
+              system.equals(SystemDescription.NONE) ? null : system));
       ClusterConductor opened;
       try {
-        opened = new ClusterConductor(config, environment, facts, data);
+        opened = new ClusterConductor(config.withSystem(system), environment, facts, data);
       } catch (IOException | RuntimeException | LinkageError e) {
         closeFiles();
         throw e;

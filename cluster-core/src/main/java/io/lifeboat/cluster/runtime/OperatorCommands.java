@@ -10,6 +10,7 @@ import io.lifeboat.cluster.membership.LeadershipTransfers;
 import io.lifeboat.cluster.membership.MembershipChanges;
 import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.membership.RollingRestart;
+import io.lifeboat.cluster.membership.SiteOperations;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.nemesis.CertificateRenewal;
 import io.lifeboat.cluster.node.ClusterContext;
@@ -36,7 +37,8 @@ record OperatorCommands(
       NodeProcesses processes,
       RollingRestart rollingRestart,
       LeadershipTransfers transfers,
-      MembershipChanges changes) {}
+      MembershipChanges changes,
+      SiteOperations sites) {}
 
   /** Finds damage, and brings back data or the quorum. */
   record Recovery(
@@ -73,11 +75,17 @@ record OperatorCommands(
       case OperatorCommand.FindKeys(String prefix) -> clients.values().find(prefix);
       case OperatorCommand.LocalRead(NodeId node, String key) ->
           clients.requests().readLocally(node, key);
-      case OperatorCommand.AddNode(NodeId node) -> members.changes().add(id, node);
+      case OperatorCommand.AddNode c -> {
+        members.sites().place(id, c.node(), c.site(), null);
+        yield members.changes().add(id, c.node());
+      }
       case OperatorCommand.RemoveNode(NodeId node) ->
           recovery.repairs().removals().remove(id, node);
-      case OperatorCommand.ReplaceNode(NodeId node, NodeId with) ->
-          recovery.repairs().removals().replace(id, node, with);
+      case OperatorCommand.ReplaceNode c -> {
+        members.sites().place(id, c.with(), c.site(), c.node());
+        yield recovery.repairs().removals().replace(id, c.node(), c.with());
+      }
+      case OperatorCommand.FenceSite(String site) -> members.sites().fence(id, site);
       case OperatorCommand.RecoverQuorum(NodeId node) ->
           recovery.quorum().recover(id, context.nodeHandle(node));
       case OperatorCommand.InspectLog inspect -> logs.inspect(id, inspect);

@@ -7,10 +7,12 @@ import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.RequestMix;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.FileError;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
  * ObjectReader}, it is not part of the supported Java interface.
  */
 public final class ClusterFields {
+  private static final int MAX_PATH_CHARS = 256;
   private static final Property<Shape.Flag> ENABLED = Property.flag("enabled").optional();
   private static final Property<Shape.Whole> RATE =
       Property.whole("operationsPerSecond", 1, WorkloadSettings.MAX_RATE).optional();
@@ -46,7 +49,7 @@ public final class ClusterFields {
           ClusterConfig.MIN_ELECTION_TIMEOUT_MS,
           ClusterConfig.MAX_ELECTION_TIMEOUT_MS,
           ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS);
-  private static final Property<Shape.Whole> HEARTBEAT =
+  public static final Property<Shape.Whole> HEARTBEAT =
       Property.whole(
               "heartbeatMs",
               ClusterConfig.MIN_HEARTBEAT_MS,
@@ -66,9 +69,18 @@ public final class ClusterFields {
   public static final Property<Shape.PolicyFile> POLICY =
       Property.of("policy", new Shape.PolicyFile()).optional();
 
+  public static final Property<Shape.AnyOf> SYSTEM =
+      Property.of(
+              "system",
+              Shape.AnyOf.of(
+                  SystemFormat.SHAPE,
+                  new Shape.Text(FileError.A_SYSTEM_SOURCE.of(), MAX_PATH_CHARS)))
+          .optional();
+
   public static final List<Property<?>> ALL =
       List.of(
           NODES,
+          SYSTEM,
           ALGORITHM,
           ENGINE,
           PROCESSES,
@@ -86,10 +98,43 @@ public final class ClusterFields {
     return Property.whole(name, 0, 100).optional();
   }
 
-  public static int heartbeatMs(ObjectReader cluster, int electionTimeoutMs) {
-    return cluster.has(HEARTBEAT)
-        ? (int) cluster.wholeNumberUpTo(HEARTBEAT, electionTimeoutMs / 2)
-        : electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT;
+  /** The name of a file is a mistake here, because {@link SystemFiles#inline} has replaced it. */
+  public static SystemDescription system(ObjectReader cluster) {
+    Located value = cluster.value(SYSTEM).orElse(null);
+    if (value instanceof Located.Obj) {
+      return SystemFormat.read(value, cluster.mistakes());
+    }
+    Optional<SystemDescription> shipped =
+        value instanceof Located.Text name
+            ? SystemFiles.findShipped(name.text())
+            : Optional.empty();
+    if (value != null && shipped.isEmpty()) {
+      cluster.reportWrong(SYSTEM.name(), FileError.A_SYSTEM_SOURCE.of(), value);
+    }
+    return shipped.orElse(SystemDescription.NONE);
+  }
+
+  public static int nodes(ObjectReader cluster, SystemDescription system) {
+    int nodes = (int) cluster.wholeNumber(NODES);
+    if (system.size() > 0 && cluster.has(NODES) && nodes != system.size()) {
+      cluster.report(cluster.place(NODES), FileError.NODES_OF_SYSTEM.of(system.size(), nodes));
+    }
+    return system.size() > 0 ? system.size() : nodes;
+  }
+
+  public static int electionTimeoutMs(ObjectReader cluster, SystemDescription system) {
+    return (int)
+        cluster.wholeNumberOr(ELECTION_TIMEOUT, ClusterConfig.electionTimeoutMsFor(system));
+  }
+
+  public static int heartbeatMs(
+      ObjectReader cluster, SystemDescription system, int electionTimeoutMs) {
+    if (cluster.has(HEARTBEAT)) {
+      return (int) cluster.wholeNumberUpTo(HEARTBEAT, electionTimeoutMs / 2);
+    }
+    return cluster.has(ELECTION_TIMEOUT)
+        ? electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT
+        : ClusterConfig.heartbeatMsFor(system);
   }
 
   /** The usual engine of the algorithm if the file names none. */

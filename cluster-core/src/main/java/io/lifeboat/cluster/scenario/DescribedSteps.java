@@ -52,6 +52,9 @@ final class DescribedSteps {
     if (description.targets().isNode()) {
       fields.add(targetField(kind).property());
     }
+    if (description.targets() == Description.Targets.SITE) {
+      fields.add(StepFields.SITE);
+    }
     fields.addAll(others);
     fields.addAll(parameterFields(description));
     if (description.hasEvenIfLast()) {
@@ -93,6 +96,9 @@ final class DescribedSteps {
             .with(others)
             .with(Arguments.EVEN_IF_LAST, step.yesOrNo(EVEN_IF_LAST))
             .with(Arguments.DURATION, durationMs);
+    if (kind.description().targets() == Description.Targets.SITE) {
+      arguments = arguments.with(Arguments.SITE, context.readSite(step));
+    }
     if (target == null) {
       return new StepAction.Fixed(kind.create(arguments));
     }

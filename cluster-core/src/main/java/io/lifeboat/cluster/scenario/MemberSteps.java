@@ -14,26 +14,33 @@ import io.lifeboat.cluster.text.FileError;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Steps that change the members, and with them the names that later steps may use. */
 final class MemberSteps {
-  private static final Property<Shape.Words<String>> NODE = StepFields.NODE;
-  private static final Property<Shape.Words<String>> WITH = StepFields.node("with");
+  private static final Property<Shape.AnyOf> NODE = StepFields.NODE;
+  private static final Property<Shape.AnyOf> WITH = StepFields.node("with");
+  private static final Property<Shape.Text> SITE = StepFields.SITE.optional();
   private static final TargetParser.Field LEAVING =
       StepFields.target(Sets.union(Target.ONE_RUNNING, Target.DOWN));
   private static final TargetParser.Field SURVIVOR =
       StepFields.target(EnumSet.of(Target.ByRole.SURVIVOR, Target.ByRole.RANDOM));
 
-  static final Kind ADD = new Kind(List.of(NODE), MemberSteps::parseAdd);
+  static final Kind ADD = new Kind(List.of(NODE, SITE), MemberSteps::parseAdd);
   static final Kind REMOVE = new Kind(List.of(LEAVING.property()), MemberSteps::parseRemove);
-  static final Kind REPLACE = new Kind(List.of(NODE, WITH), MemberSteps::parseReplace);
+  static final Kind REPLACE = new Kind(List.of(NODE, WITH, SITE), MemberSteps::parseReplace);
   static final Kind RECOVER_QUORUM =
       new Kind(List.of(SURVIVOR.property()), MemberSteps::parseRecovery);
 
   private MemberSteps() {}
 
   private static StepAction parseAdd(ObjectReader step, Context context) {
-    return new StepAction.Fixed(new OperatorCommand.AddNode(parseNewNode(step, NODE, context)));
+    return new StepAction.Fixed(
+        new OperatorCommand.AddNode(parseNewNode(step, NODE, context), parseSite(step, context)));
+  }
+
+  private static @Nullable String parseSite(ObjectReader step, Context context) {
+    return step.has(SITE) ? context.readSite(step) : null;
   }
 
   private static StepAction parseRemove(ObjectReader step, Context context) {
@@ -53,7 +60,8 @@ final class MemberSteps {
     NodeId node = context.readNode(step, NODE);
     NodeId with = parseNewNode(step, WITH, context);
     context.removed.add(node.value());
-    return new StepAction.Fixed(new OperatorCommand.ReplaceNode(node, with));
+    return new StepAction.Fixed(
+        new OperatorCommand.ReplaceNode(node, with, parseSite(step, context)));
   }
 
   /** A recovery retires all nodes but its survivor, and any of them if a role chooses it. */
@@ -79,7 +87,7 @@ final class MemberSteps {
       step.report(step.place(), FileError.NO_FREE_NAME.of(ClusterConfig.MAX_SIZE));
       return NodeId.of(ClusterConfig.MAX_SIZE);
     }
-    String name = step.word(field, free);
+    String name = context.readNode(step, field, free).value();
     context.removed.remove(name);
     if (!context.names.contains(name)) {
       context.names.add(name);

@@ -475,6 +475,18 @@ public final class ObjectReader {
         .orElseGet(() -> standIn(place(), inner, mistakes));
   }
 
+  /** An optional object whose fields the user names. Its shape lists them. */
+  ObjectReader map(Property<Shape.MapOf> property) {
+    Located none = new Located.Obj(place(), Map.of());
+    Located value = value(property).orElse(none);
+    Phrase expected = FileError.AT_MOST_FIELDS.of(property.shape().most());
+    if (value instanceof Located.Obj map && map.fields().size() <= property.shape().most()) {
+      return open(value, expected, mistakes);
+    }
+    reportWrong(property.name(), expected, value);
+    return open(none, expected, mistakes);
+  }
+
   /** Empty after a mistake. */
   public Optional<ObjectReader> tagged(Property<Shape.Tagged> property) {
     return required(property.name(), FileError.AN_OBJECT.of())

@@ -45,6 +45,8 @@ final class RecoveryState {
           FaultKind.KILL,
           FaultKind.FREEZE,
           FaultKind.ISOLATE,
+          FaultKind.SITE_LOST,
+          FaultKind.SITE_CUT,
           FaultKind.HOT_KEY,
           FaultKind.WRONG_APPLY,
           FaultKind.WIPED_DISK);

@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.Access;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -41,7 +42,8 @@ public record Scenario(
     List<Step> steps,
     List<Check> checks,
     EngineKind engine,
-    Hosting hosting) {
+    Hosting hosting,
+    SystemDescription system) {
 
   public static final long DEFAULT_SETTLE_MS = 10_000;
 
@@ -93,9 +95,10 @@ public record Scenario(
     return at(level, level.nodes());
   }
 
-  /** Returns a copy with a cluster of this tolerance level and size. */
+  /** Returns a copy with a cluster of this tolerance level and size. Sites keep their nodes. */
   public Scenario at(ToleranceLevel level, int size) {
-    return with(size, level, policy, engine, hosting, flushOnCommit);
+    return with(
+        system.sites().isEmpty() ? size : nodes, level, policy, engine, hosting, flushOnCommit);
   }
 
   /** Returns a copy with another policy, such as the path of a file next to the scenario. */
@@ -131,7 +134,8 @@ public record Scenario(
         steps,
         checks,
         engine,
-        hosting);
+        hosting,
+        system);
   }
 
   /** The sentence in this language, or else in English; null when there is none. */
@@ -156,7 +160,8 @@ public record Scenario(
         engine,
         hosting,
         Access.FULL,
-        TimeMode.REAL);
+        TimeMode.REAL,
+        system);
   }
 
   /** The alarms that its checks name. */

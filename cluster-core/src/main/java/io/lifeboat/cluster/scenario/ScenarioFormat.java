@@ -3,6 +3,7 @@ package io.lifeboat.cluster.scenario;
 import io.lifeboat.cluster.format.Mistakes;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.FileError;
 import java.util.LinkedHashMap;
@@ -51,9 +52,10 @@ public final class ScenarioFormat {
   public static Scenario read(Located document, Mistakes mistakes) {
     ObjectReader file = ObjectReader.of(document, SHAPE, mistakes);
     String name = file.name(NAME);
-    int nodes = (int) file.wholeNumber(ClusterFields.NODES);
-    int electionTimeoutMs = (int) file.wholeNumber(ClusterFields.ELECTION_TIMEOUT);
-    int heartbeatMs = ClusterFields.heartbeatMs(file, electionTimeoutMs);
+    SystemDescription system = ClusterFields.system(file);
+    int nodes = ClusterFields.nodes(file, system);
+    int electionTimeoutMs = ClusterFields.electionTimeoutMs(file, system);
+    int heartbeatMs = ClusterFields.heartbeatMs(file, system, electionTimeoutMs);
     WorkloadSettings workload = ClusterFields.workload(file);
     long durationMs = file.wholeNumber(DURATION);
     return new Scenario(
@@ -70,10 +72,13 @@ public final class ScenarioFormat {
         durationMs,
         file.wholeNumber(SETTLE),
         StepKinds.readAll(
-            file.list(STEPS), StepKinds.Context.ofScenario(nodes, durationMs, workload), mistakes),
+            file.list(STEPS),
+            StepKinds.Context.ofScenario(nodes, durationMs, workload).in(system),
+            mistakes),
         readChecks(file),
         ClusterFields.engine(file),
-        ClusterFields.hosting(file));
+        ClusterFields.hosting(file),
+        system);
   }
 
   private static Map<String, String> readDescription(ObjectReader file) {

@@ -27,7 +27,8 @@ public final class ScenarioParser {
    */
   public static Scenario load(Path path) throws IOException, BadScenarioException {
     try (InputStream in = Files.newInputStream(path)) {
-      return read(path.toString(), in);
+      return parse(
+          path.toString(), SystemFiles.inline(path, JsonText.read(path.toString(), in, MAX_KIB)));
     }
   }
 

@@ -14,7 +14,8 @@ final class StepFields {
   static final List<String> NODE_NAMES =
       IntStream.rangeClosed(1, ClusterConfig.MAX_SIZE).mapToObj(number -> "n" + number).toList();
 
-  static final Property<Shape.Words<String>> NODE = node("node");
+  static final Property<Shape.AnyOf> NODE = node("node");
+  static final Property<Shape.Text> SITE = Property.of(Arguments.SITE, Shape.Text.OWN_NAME);
   static final Property<Shape.Whole> DURATION =
       Property.whole(Arguments.DURATION, 1, ScenarioParser.MAX_DURATION_MS).optional();
   static final Property<Shape.Text> REASON =
@@ -22,8 +23,8 @@ final class StepFields {
 
   private StepFields() {}
 
-  static Property<Shape.Words<String>> node(String name) {
-    return Property.word(name, NODE_NAMES);
+  static Property<Shape.AnyOf> node(String name) {
+    return Property.of(name, Shape.AnyOf.of(Shape.Words.of(NODE_NAMES), Shape.Text.OWN_NAME));
   }
 
   static TargetParser.Field target(Set<Target.ByRole> roles) {

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.StepEvent;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.FileError;
@@ -24,6 +25,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,8 +43,7 @@ public final class StepKinds {
       Property.constant("expect", Step.Expectation.OK);
   private static final Property<Shape.Words<EventKind>> WHEN =
       Property.constant("when", EventKind.class).optional();
-  private static final Property<Shape.Words<String>> WHEN_NODE =
-      StepFields.node("whenNode").optional();
+  private static final Property<Shape.AnyOf> WHEN_NODE = StepFields.node("whenNode").optional();
   private static final Property<Shape.Whole> WITHIN =
       Property.whole("withinMs", 1, ScenarioParser.MAX_DURATION_MS, Trigger.DEFAULT_WITHIN_MS);
 
@@ -52,6 +53,9 @@ public final class StepKinds {
       Property.constant("damage", FileDamage.class);
   private static final Property<Shape.Text> KEY =
       Property.text("key", FileError.A_KEY.of(), MAX_TEXT_CHARS).optional();
+  private static final Property<Shape.AnyText> WRONG_VALUE =
+      Property.of("value", new Shape.AnyText(FileError.A_WRONG_VALUE.of(), 0, MAX_TEXT_CHARS))
+          .optional();
   private static final Property<Shape.Text> BACKUP =
       Property.text("backup", FileError.A_BACKUP.of(), MAX_TEXT_CHARS);
   private static final Property<Shape.Whole> STEP = Property.whole("step", 1, Long.MAX_VALUE);
@@ -111,7 +115,16 @@ public final class StepKinds {
       case "client-read" -> ClientSteps.READ;
       case "local-read" -> ClientSteps.LOCAL_READ;
       case "damage-files" -> DescribedSteps.of(command, DAMAGE, step -> step.word(DAMAGE));
-      case "change-state" -> DescribedSteps.of(command, KEY, step -> parseKey(step, ""));
+      case "change-state" ->
+          DescribedSteps.of(
+              command,
+              List.of(KEY, WRONG_VALUE),
+              step ->
+                  Arguments.NONE
+                      .with(KEY.name(), parseKey(step, ""))
+                      .with(
+                          WRONG_VALUE.name(),
+                          step.has(WRONG_VALUE) ? step.anyText(WRONG_VALUE) : null));
       case "apply-wrongly" -> DescribedSteps.of(command, KEY, step -> parseKey(step, null));
       case "verify-backup" -> backupKind(OperatorCommand.VerifyBackup::new);
       case "restore" -> backupKind(name -> new OperatorCommand.RestoreBackup(name, null));
@@ -246,6 +259,7 @@ public final class StepKinds {
     final Set<String> removed = new HashSet<>();
 
     WorkloadSettings workload;
+    SystemDescription system = SystemDescription.NONE;
 
     private final long durationMs;
     private long atMs;
@@ -275,16 +289,42 @@ public final class StepKinds {
       return context;
     }
 
+    /** Lets the steps use the names of this system's nodes and sites. */
+    public Context in(SystemDescription described) {
+      system = described;
+      return this;
+    }
+
     long remainingMs() {
       return durationMs - atMs;
     }
 
     NodeId readNode(ObjectReader step, Property<?> field) {
-      return new NodeId(step.word(field, names));
+      return readNode(step, field, names);
+    }
+
+    /** Reads one of these nodes, given by its id or by its name. */
+    NodeId readNode(ObjectReader step, Property<?> field, List<String> ids) {
+      String word = step.word(field, withNames(ids));
+      return system.findNode(word).orElseGet(() -> new NodeId(word));
+    }
+
+    List<String> withNames(List<String> ids) {
+      return Stream.concat(ids.stream().map(NodeId::new).map(system::nameOf), ids.stream())
+          .distinct()
+          .toList();
+    }
+
+    String readSite(ObjectReader step) {
+      if (!system.hasSites()) {
+        step.report(step.place(StepFields.SITE), FileError.NEEDS_SITES.of());
+        return "";
+      }
+      return step.word(StepFields.SITE, system.siteNames());
     }
 
     Target readTarget(ObjectReader step, TargetParser.Field field) {
-      return new TargetParser(step, nodes, names, false, event).read(field);
+      return new TargetParser(step, this, false, event).read(field);
     }
 
     /** The duration of a fault, which must end within the scenario; 0 if it has none. */
@@ -301,7 +341,7 @@ public final class StepKinds {
 
     /** Reads the ends of a link, which may include the client. */
     TargetParser endpoints(ObjectReader step) {
-      return new TargetParser(step, nodes, names, true, event);
+      return new TargetParser(step, this, true, event);
     }
   }
 

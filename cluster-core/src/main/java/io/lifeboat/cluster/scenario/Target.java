@@ -57,7 +57,7 @@ public record Target(List<Selector> selectors) {
     return selectors.stream().map(Object::toString).collect(Collectors.joining(", "));
   }
 
-  /** A name or a role. */
+  /** A name, a site or a role. */
   public sealed interface Selector {}
 
   /** This node or the client, whatever its state. */
@@ -65,6 +65,18 @@ public record Target(List<Selector> selectors) {
     @Override
     public String toString() {
       return node.value();
+    }
+  }
+
+  /**
+   * The members in a site, whatever their state.
+   *
+   * @param isOne whether the step takes only one node, which is the one with the best log
+   */
+  public record InSite(String site, boolean isOne) implements Selector {
+    @Override
+    public String toString() {
+      return site;
     }
   }
 

@@ -1,10 +1,12 @@
 package io.lifeboat.cluster.scenario;
 
+import com.google.common.collect.Sets;
 import io.lifeboat.cluster.format.Alternatives;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.cluster.text.Phrase;
@@ -22,24 +24,21 @@ final class TargetParser {
   private final ObjectReader step;
   private final int nodeCount;
   private final List<String> names;
+  private final SystemDescription system;
   private final boolean withClient;
   private final @Nullable EventKind event;
   private final List<Target.Selector> named = new ArrayList<>();
 
   /**
-   * @param names the nodes that may exist at the time of the step
    * @param event the last event that this or an earlier step waits for, or null
    */
   TargetParser(
-      ObjectReader step,
-      int nodeCount,
-      List<String> names,
-      boolean withClient,
-      @Nullable EventKind event) {
+      ObjectReader step, StepKinds.Context context, boolean withClient, @Nullable EventKind event) {
     this.event = event;
     this.step = step;
-    this.names = List.copyOf(names);
-    this.nodeCount = nodeCount;
+    this.names = context.withNames(context.names);
+    this.system = context.system;
+    this.nodeCount = context.nodes;
     this.withClient = withClient;
   }
 
@@ -52,8 +51,9 @@ final class TargetParser {
       }
       Stream.concat(roles.stream(), Stream.of(Target.ByRole.EVENT_NODE, Target.ByRole.EVENT_PEER))
           .forEach(role -> words.add(role.word()));
-      Shape.Words<String> word = Shape.Words.of(words);
-      Shape.AnyOf shape = Shape.AnyOf.of(word, new Shape.WordList<>(word));
+      Shape.AnyOf word = Shape.AnyOf.of(Shape.Words.of(words), Shape.Text.OWN_NAME);
+      Shape.AnyOf shape =
+          Shape.AnyOf.of(word, new Shape.ListOf(word, 1, words.size(), FileError.A_LIST.of()));
       return new Field(Property.of(name, shape), roles);
     }
 
@@ -93,6 +93,7 @@ final class TargetParser {
   private List<String> validNames(Set<Target.ByRole> roles) {
     return Stream.of(
             names.stream(),
+            system.hasSites() ? system.siteNames().stream() : Stream.<String>empty(),
             withClient ? Stream.of(NodeId.CLIENT.value()) : Stream.<String>empty(),
             withEventRoles(roles).map(Target.ByRole::word))
         .flatMap(each -> each)
@@ -141,10 +142,17 @@ final class TargetParser {
             .filter(role -> role.word().equals(word))
             .map(Target.Selector.class::cast)
             .findFirst()
-            .orElseGet(() -> new Target.Named(new NodeId(word)));
+            .or(() ->
+                system.findSite(word).map(site -> new Target.InSite(site.name(), takesOne(roles))))
+            .orElseGet(
+                () -> new Target.Named(system.findNode(word).orElseGet(() -> new NodeId(word))));
     rejectDuplicate(selector, place);
     rejectEmptyMinority(selector, place);
     return selector;
+  }
+
+  private static boolean takesOne(Set<Target.ByRole> roles) {
+    return Sets.union(Target.ONE_RUNNING, Set.of(Target.ByRole.SURVIVOR)).containsAll(roles);
   }
 
   private void rejectDuplicate(Target.Selector selector, Located.Place place) {

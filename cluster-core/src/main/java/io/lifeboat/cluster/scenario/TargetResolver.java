@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.TargetRole;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,6 +71,7 @@ public final class TargetResolver {
       List<NodeId> found =
           switch (selector) {
             case Target.Named named -> gone.contains(named.node()) ? NOBODY : List.of(named.node());
+            case Target.InSite site -> inSite(site, gone);
             case Target.ByRole role -> byRole(role, gone);
           };
       if (found.isEmpty()) {
@@ -81,6 +83,16 @@ public final class TargetResolver {
   }
 
   private static final List<NodeId> NOBODY = List.of();
+
+  private List<NodeId> inSite(Target.InSite selector, Set<NodeId> gone) {
+    SystemDescription system = picture.state().system();
+    return system.findSite(selector.site()).stream()
+        .flatMap(site ->
+            without(selector.isOne() ? picture.survivors() : picture.members(), gone).stream()
+                .filter(node -> system.isIn(node, site)))
+        .limit(selector.isOne() ? 1 : NodeId.MAX_NUMBER)
+        .toList();
+  }
 
   private List<NodeId> byRole(Target.ByRole role, Set<NodeId> gone) {
     List<NodeId> reported = without(picture.with(NodeStatus.RUNNING), gone);

@@ -64,7 +64,7 @@ public record Phrase(Template template, List<Object> arguments) {
     for (Object value : arguments) {
       values.add(
           switch (types.get(values.size())) {
-            case TEXT -> toText(value);
+            case TEXT, TYPED -> toText(value);
             case NUMBER, MILLIS -> toNumber(template, value);
             case LIST ->
                 (value instanceof Collection<?> items ? items : List.of(value))

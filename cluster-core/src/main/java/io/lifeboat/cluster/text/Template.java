@@ -8,6 +8,8 @@ public interface Template {
   enum Argument {
     /** A string or another phrase. A number is shown as it was written. */
     TEXT,
+    /** A key or a value of the user's, which is never taken for the id of a node. */
+    TYPED,
     NUMBER,
     /** A number of milliseconds. */
     MILLIS,

@@ -26,7 +26,7 @@ class AccessRoleTest {
           """
           VIEWER     | 'client-read find-keys local-read inspect-log inspect-records'
           OPERATOR   | 'start stop restart rolling-restart transfer-leadership compact workload
-                        client-write add-node remove-node replace-node recover-quorum
+                        client-write add-node remove-node replace-node recover-quorum fence-site
                         start-with-flags scrub compare-replicas delete-old-load
                         rebuild repair-records back-up verify-backup restore-backup
                         renew-certificates switch force-switch choose-level activate-policy

@@ -42,10 +42,12 @@ import io.lifeboat.cluster.model.OperationEnding;
 import io.lifeboat.cluster.model.RefusalReason;
 import io.lifeboat.cluster.model.ReplicationProgress;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.Site;
 import io.lifeboat.cluster.model.SlotRow;
 import io.lifeboat.cluster.model.StepEvent;
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.TroubleSign;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -163,6 +165,18 @@ public final class SampleFacts {
             N2, 22, 3, 1, 1, List.of(new SlotRow(N1, 7, "D.a")), new SlotRow(N2, 7, "DNa")));
     facts.add(new Fact.BallotOvertaken(N1, 21, N2, 22));
     facts.add(new Fact.NodesHosted(Map.of(N1, "a")));
+    Site east = new Site("East", List.of(N1), Map.of("West", 60), true, Site.Status.UP);
+    Site west = new Site("West", List.of(N2), Map.of("East", 60), false, Site.Status.LOST);
+    facts.add(
+        new Fact.SystemChanged(
+            new SystemDescription(
+                "Shop",
+                List.of(east, west),
+                2,
+                Map.of(N1, "east-1"),
+                Map.of(NodeId.of(3), "West"),
+                Map.of("search", "Find"),
+                Map.of("seat", "sold"))));
     facts.add(new Fact.ProcessFigures(N1, 4_711, 90_000_000L, 8_000_000, 160_000_000, 3, 12, 40));
     facts.add(new Fact.HostClock("a", true, -1_200, 150));
     facts.add(
@@ -255,6 +269,9 @@ public final class SampleFacts {
     facts.add(new Fact.ElectionTimer(N2, 741, 480));
     List.of(
             new NemesisCommand.LoseHost(N2, 900),
+            new NemesisCommand.LoseSite("West", 900),
+            new NemesisCommand.CutSite("West", 0),
+            new OperatorCommand.FenceSite("West"),
             new NemesisCommand.ExhaustMemory(N2, 0),
             new NemesisCommand.FillDisk(N2, 0),
             new NemesisCommand.ExpireCertificate(N2, 30, 0),

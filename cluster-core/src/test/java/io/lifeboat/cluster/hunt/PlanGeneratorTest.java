@@ -49,6 +49,8 @@ class PlanGeneratorTest {
     // These came after the hunt's release. As moves, they would change its seeds' plans.
     expected.remove(CommandKind.DELETE_OLD_LOAD.word());
     expected.remove(CommandKind.ACTIVATE_POLICY.word());
+    // The hunt draws no sites. SeededLayoutsTest does.
+    expected.remove(CommandKind.FENCE_SITE.word());
     Faults.ALL.stream()
         .filter(fault -> fault.described().huntWeight() == 0)
         .forEach(fault -> expected.remove(fault.word()));

@@ -66,6 +66,8 @@ public class FaultsTest {
     Arguments arguments =
         new Arguments(
                 Map.of(
+                    "site",
+                    "Paris",
                     "groupA",
                     Set.of(NodeId.of(1)),
                     "groupB",

@@ -12,7 +12,7 @@ public final class SamplePhrases {
 
   private static Object sample(Template.Argument type) {
     return switch (type) {
-      case TEXT -> "n1";
+      case TEXT, TYPED -> "n1";
       case NUMBER, MILLIS -> 2;
       case LIST -> List.of("n1", "n2");
     };

@@ -26,6 +26,10 @@ public final class Examples {
     return template(EnumNames.kebabCase(kind), JSON, language);
   }
 
+  public static String systemTemplate(Language language) {
+    return template("system", JSON, language);
+  }
+
   public static String policyTemplate(Language language) {
     return template("policy", PolicyLanguage.LUA.suffix(), language);
   }

@@ -1,7 +1,9 @@
 package io.lifeboat.console.application.check;
 
+import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.format.Mistakes;
 import io.lifeboat.cluster.format.Property;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ClusterFields;
@@ -11,6 +13,7 @@ import io.lifeboat.cluster.scenario.Scenario;
 import io.lifeboat.cluster.scenario.ScenarioFormat;
 import io.lifeboat.console.application.text.CheckMsg;
 import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoParser;
@@ -114,7 +117,28 @@ public final class FileCheck {
     if (scenario != null) {
       ScenarioCheck.check(scenario, this, diagnostics);
     }
+    // After a mistake, the stand-ins may make no cluster.
+    if (mistakes.all().isEmpty()) {
+      drill()
+          .map(it -> it.initialCluster().config(0))
+          .or(() -> scenario().map(it -> it.config(0)))
+          .ifPresent(cluster -> warnOfShortTimeouts(cluster, diagnostics));
+    }
     return diagnostics.all();
+  }
+
+  private void warnOfShortTimeouts(ClusterConfig cluster, Diagnostics diagnostics) {
+    int roundTripMs = cluster.system().longestRoundTripMs();
+    int leastMs = SystemDescription.ROUND_TRIPS_PER_TIMEOUT * roundTripMs;
+    if (cluster.electionTimeoutMs() < leastMs) {
+      Text text =
+          Text.of(SiteMsg.TIMEOUT_TOO_SHORT, cluster.electionTimeoutMs(), roundTripMs, leastMs);
+      diagnostics.add(new Diagnostic(positionOf(ClusterFields.ELECTION_TIMEOUT), false, text));
+    } else if (cluster.heartbeatMs() < roundTripMs / 2) {
+      Text text =
+          Text.of(SiteMsg.HEARTBEAT_TOO_SHORT, cluster.heartbeatMs(), roundTripMs, roundTripMs / 2);
+      diagnostics.add(new Diagnostic(positionOf(ClusterFields.HEARTBEAT), false, text));
+    }
   }
 
   /** Whether the parser has stopped reporting mistakes. */

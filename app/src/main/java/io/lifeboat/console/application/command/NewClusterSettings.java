@@ -4,6 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DeploymentState;
@@ -16,7 +17,12 @@ import java.util.Optional;
  * @param encrypted whether it has the tolerance level High
  */
 public record NewClusterSettings(
-    EngineKind engine, int nodes, boolean processes, boolean encrypted, int electionTimeoutMs) {
+    EngineKind engine,
+    int nodes,
+    boolean processes,
+    boolean encrypted,
+    int electionTimeoutMs,
+    SystemDescription system) {
 
   /** The settings of the running cluster, with processes if it has them or they are wanted. */
   public static NewClusterSettings of(ConsoleState state, boolean wantsProcesses) {
@@ -27,21 +33,28 @@ public record NewClusterSettings(
         state.members().voters().size(),
         wantsProcesses || (deployment.placement() != Placement.THREADS && !engine.isExternal()),
         state.degradation().tolerance() == ToleranceLevel.HIGH,
-        state.electionTimeoutMs());
+        state.electionTimeoutMs(),
+        state.system().asAtStart());
   }
 
   /** The configuration of the new cluster, with a temporary directory. */
   public ClusterConfig applyTo(ClusterConfig before) {
     Hosting separate = before.hosting().hosts().isEmpty() ? Hosting.PROCESSES : before.hosting();
-    int heartbeatMs =
-        electionTimeoutMs == before.electionTimeoutMs()
-            ? before.heartbeatMs()
-            : electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT;
     return temporary(withTolerance(before))
         .withEngine(engine)
         .withHosting(processes && !engine.isExternal() ? separate : Hosting.THREADS)
+        .withSystem(system)
         .withSize(nodes)
-        .withTimeouts(electionTimeoutMs, heartbeatMs);
+        .withTimeouts(electionTimeoutMs, heartbeatMs(before));
+  }
+
+  private int heartbeatMs(ClusterConfig before) {
+    if (electionTimeoutMs == before.electionTimeoutMs()) {
+      return before.heartbeatMs();
+    }
+    return electionTimeoutMs == ClusterConfig.electionTimeoutMsFor(system)
+        ? ClusterConfig.heartbeatMsFor(system)
+        : electionTimeoutMs / ClusterConfig.HEARTBEATS_PER_TIMEOUT;
   }
 
   /** A cluster like this one in a temporary directory, without the flushes of a kept one. */

@@ -20,8 +20,10 @@ import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.Site;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.quorum.Topology;
+import io.lifeboat.cluster.refusal.rules.SiteRules;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
@@ -35,9 +37,11 @@ import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +111,12 @@ final class PreviewFormatter {
       case OperatorCommand.RollingRestart _ ->
           Text.of(CommandMsg.PREVIEW_ROLLING_RESTART, Wording.of(state.topology().running()));
       case OperatorCommand.AddNode c ->
-          withDeadMembers(Text.of(CommandMsg.PREVIEW_ADD_NODE, Wording.of(c.node())), state);
+          withDeadMembers(
+              withSite(
+                  Text.of(CommandMsg.PREVIEW_ADD_NODE, Wording.of(c.node())),
+                  c.site(),
+                  new SiteRules(state.cluster()).usualSite(c.node(), null)),
+              state);
       case OperatorCommand.RemoveNode c ->
           withLeader(
               Text.of(CommandMsg.PREVIEW_REMOVE_NODE, c.node()),
@@ -117,11 +126,19 @@ final class PreviewFormatter {
       case OperatorCommand.ReplaceNode c ->
           withLeader(
               withDeadMembers(
-                  Text.of(CommandMsg.PREVIEW_REPLACE_NODE, c.node(), Wording.of(c.with())), state),
+                  withSite(
+                      Text.of(CommandMsg.PREVIEW_REPLACE_NODE, c.node(), Wording.of(c.with())),
+                      c.site(),
+                      new SiteRules(state.cluster()).usualSite(c.with(), c.node())),
+                  state),
               CommandMsg.PREVIEW_LEADER_LEAVES,
               nodes,
               state);
-      case OperatorCommand.RecoverQuorum c -> SurvivorPreview.of(c.node(), state);
+      case OperatorCommand.RecoverQuorum c ->
+          new SiteRules(state.cluster())
+              .unfencedFor(c.node()).stream()
+                  .map(site -> Text.of(SiteMsg.NOT_FENCED, site.name()))
+                  .reduce(SurvivorPreview.of(c.node(), state), Wording::joinSentences);
       case OperatorCommand.TransferLeadership c -> describeTransfer(c.node(), state);
       case OperatorCommand.SetWorkload(WorkloadSettings to) ->
           to.enabled()
@@ -155,6 +172,22 @@ final class PreviewFormatter {
               Wording.of(c.kind()),
               Wording.of(c.from()),
               Wording.of(c.to()));
+      case NemesisCommand.LoseSite c ->
+          withConsequence(
+              plain(c, nodes, state),
+              clientsIn(c.site(), state)
+                  .flatMap(site ->
+                      state
+                          .system()
+                          .withStatus(site, Site.Status.LOST)
+                          .siteOf(NodeId.CLIENT)
+                          .filter(Site::isUp))
+                  .map(next -> Text.of(SiteMsg.CLIENTS_MOVE, next.name()))
+                  .orElse(null));
+      case NemesisCommand.CutSite c ->
+          withConsequence(
+              plain(c, nodes, state),
+              clientsIn(c.site(), state).map(_ -> Text.of(SiteMsg.CLIENTS_STAY)).orElse(null));
       case NemesisCommand.ActOnMessage c -> describeMessageAction(c, state);
       case NemesisCommand.ForceElection c -> describeForcedElection(c.node(), state);
       case NemesisCommand.SplitVote _ -> describeSplitVote(topology, state.service().leader());
@@ -181,6 +214,17 @@ final class PreviewFormatter {
       case NemesisCommand.HealAll _ -> Text.of(CommandMsg.PREVIEW_HEAL_ALL, state.faults().size());
       default -> plain(command, nodes, state);
     };
+  }
+
+  private static Optional<Site> clientsIn(String name, ConsoleState state) {
+    return state.system().findSite(name).filter(site -> state.system().isIn(NodeId.CLIENT, site));
+  }
+
+  private static Text withSite(Text what, @Nullable String named, Optional<Site> usual) {
+    return usual
+        .map(site ->
+            joinSentences(what, Text.of(SiteMsg.JOINS_IN, named == null ? site.name() : named)))
+        .orElse(what);
   }
 
   /** The names of the nodes, with the leader marked. */

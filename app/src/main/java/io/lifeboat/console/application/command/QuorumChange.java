@@ -10,6 +10,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.quorum.SiteOutlook;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DeploymentState;
@@ -112,6 +113,22 @@ record QuorumChange(Effect effect, Topology after) {
       case STOPS_HOST ->
           new QuorumChange(
               Effect.LOSS, state.run().deployment().withoutHostOf(arguments.node(), topology));
+      case STOPS_SITE ->
+          new QuorumChange(
+              Effect.LOSS,
+              state
+                  .system()
+                  .findSite(arguments.site())
+                  .map(new SiteOutlook(state.system(), topology)::afterLossOf)
+                  .orElse(topology));
+      case CUTS_SITE ->
+          new QuorumChange(
+              Effect.SIDES,
+              state
+                  .system()
+                  .findSite(arguments.site())
+                  .map(new SiteOutlook(state.system(), topology)::afterCutOf)
+                  .orElse(topology));
       case PAUSES_NODE -> new QuorumChange(Effect.PAUSE, topology.withoutRunning(arguments.node()));
       case ISOLATES_NODE -> new QuorumChange(Effect.LOSS, topology.withIsolated(arguments.node()));
       case ENDS_TRUST ->
@@ -155,7 +172,10 @@ record QuorumChange(Effect effect, Topology after) {
         if (command == null) {
           return next;
         }
-        staysCut.addAll(command.cutLinks(state.members().all()));
+        staysCut.addAll(
+            command instanceof NemesisCommand.CutSite c
+                ? state.cluster().sites().linksOutOf(c.site())
+                : command.cutLinks(state.members().all()));
       }
     }
     staysCut.retainAll(topology.cut());
@@ -172,7 +192,7 @@ record QuorumChange(Effect effect, Topology after) {
   }
 
   private static Topology withProcessesRestored(Topology topology, InjectedFault fault) {
-    if (fault.kind() != FaultKind.KILL && fault.kind() != FaultKind.FREEZE) {
+    if (!Set.of(FaultKind.KILL, FaultKind.FREEZE, FaultKind.SITE_LOST).contains(fault.kind())) {
       return topology;
     }
     Topology next = topology;

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.fault.FaultDescription.Harm;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.quorum.SiteOutlook;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.command.SurvivorPreview;
 import io.lifeboat.console.application.engine.TerminalStep;
@@ -23,7 +24,10 @@ import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.reducer.ServiceJudge;
 import io.lifeboat.console.application.text.PlanMsg;
+import io.lifeboat.console.application.text.SiteMsg;
+import io.lifeboat.console.application.text.SiteOf;
 import io.lifeboat.console.application.text.Text;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -58,6 +62,7 @@ final class Planner {
       planner.makeRoom();
       planner.repairData();
       planner.restoreMargin();
+      planner.bringLeaderHome();
       // An absent member could raise the engine's alarm again, and a revert may end it.
       if (state.faults().isEmpty()) {
         // A corrupt store also refuses the compaction that frees space.
@@ -217,6 +222,27 @@ final class Planner {
     for (NodeId node : MissingMembers.of(state)) {
       add(new AddNode(node), Text.of(PlanMsg.JOINS, node), Text.of(PlanMsg.SIGN_MISSING, node));
     }
+  }
+
+  /** The place of the leader matters only once nothing else is left to do. */
+  private void bringLeaderHome() {
+    NodeId leader = state.service().leader();
+    if (leader == null || !steps.isEmpty()) {
+      return;
+    }
+    SiteOutlook sites = state.cluster().sites();
+    sites
+        .findNearerLeader(leader)
+        .ifPresent(node ->
+            add(
+                new TransferLeadership(node),
+                Text.of(SiteMsg.FASTER_WRITES, writeTime(sites, node), writeTime(sites, leader)),
+                Text.of(SiteMsg.SIGN_FAR_LEADER, new SiteOf(leader), new SiteOf(NodeId.CLIENT))));
+  }
+
+  private Duration writeTime(SiteOutlook sites, NodeId leader) {
+    return Duration.ofMillis(
+        sites.writeTime(leader).orElseThrow().ms(state.run().engine(), state.workload()));
   }
 
   /** The engine adds one learner at a time, so every repair and addition needs this first. */

@@ -3,10 +3,12 @@ package io.lifeboat.console.application.healing;
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.command.NemesisCommand.LoseHost;
 import io.lifeboat.cluster.command.NemesisCommand.PartitionNodes;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.fault.FaultDescription.Harm;
@@ -15,6 +17,8 @@ import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Site;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
@@ -58,7 +62,7 @@ record Remedy(Command command, Harm harm, Set<NodeId> nodes, Set<Link> links, Te
       }
       case DOWN -> {
         NodeId node = new NodeId(deviation.what());
-        yield state.isUnderRepair(node)
+        yield state.isUnderRepair(node) || returnsWithSite(node, state)
             ? Stream.empty()
             : Stream.of(toRun(command, node, Text.of(PlanMsg.SIGN_DOWN, node)));
       }
@@ -78,6 +82,15 @@ record Remedy(Command command, Harm harm, Set<NodeId> nodes, Set<Link> links, Te
         yield Stream.of(new Remedy(command, harm, Set.of(), Set.of(), sign));
       }
     };
+  }
+
+  private static boolean returnsWithSite(NodeId node, ConsoleState state) {
+    return state.cluster().node(node).status() == NodeStatus.KILLED
+        && state
+            .system()
+            .siteOf(node)
+            .filter(site -> site.status() == Site.Status.LOST)
+            .isPresent();
   }
 
   /** The other switches only make the service worse. */
@@ -137,7 +150,10 @@ record Remedy(Command command, Harm harm, Set<NodeId> nodes, Set<Link> links, Te
     Set<NodeId> members = state.members().all();
     return state
         .commandOf(fault)
-        .map(command -> command.affectedLinks(members))
+        .map(command ->
+            command instanceof NemesisCommand.CutSite c
+                ? state.cluster().sites().linksOutOf(c.site())
+                : command.affectedLinks(members))
         .orElseGet(
             () -> LinkShapes.between(fault.targets(), Sets.union(members, Set.of(NodeId.CLIENT))));
   }
@@ -169,8 +185,10 @@ record Remedy(Command command, Harm harm, Set<NodeId> nodes, Set<Link> links, Te
     if (writes()) {
       return !other.writes();
     }
+    boolean awaitsSite =
+        command instanceof OperatorCommand.StartNode && other.command instanceof RevertFault;
     return harm == Harm.STOPS_NODES
-        && other.harm == Harm.DISTURBS_NODES
+        && (other.harm == Harm.DISTURBS_NODES || awaitsSite)
         && !Collections.disjoint(nodes, other.nodes);
   }
 }

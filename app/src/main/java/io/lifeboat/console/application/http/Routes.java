@@ -45,7 +45,7 @@ final class Routes {
   }
 
   Messages inEngineTerms(Messages messages) {
-    return messages.forEngine(state.get().run().engine());
+    return messages.forEngine(state.get().run().engine()).forSystem(state.get().system());
   }
 
   Response answer(HttpExchange exchange, Messages messages) throws IOException {

@@ -13,8 +13,10 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.RepairPhase;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.quorum.Membership;
+import io.lifeboat.cluster.quorum.SiteOutlook;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.alarm.AlarmSummary;
 import io.lifeboat.console.application.state.timeline.TimelineState;
@@ -161,6 +163,15 @@ public record ConsoleState(
 
   public Membership members() {
     return cluster.members();
+  }
+
+  public SystemDescription system() {
+    return cluster.system();
+  }
+
+  /** What the loss of a site would do. A node or a link that is too slow is no reserve. */
+  public SiteOutlook sites() {
+    return new SiteOutlook(system(), Reserve.of(this).timely(topology()));
   }
 
   public Phase phase() {

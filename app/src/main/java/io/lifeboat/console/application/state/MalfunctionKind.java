@@ -51,6 +51,8 @@ public enum MalfunctionKind {
   WRONG_CLOCK(Family.IDENTITY, true),
   KEY_REPLACED(Family.IDENTITY, true),
   CONNECTIONS_REFUSED(Family.IDENTITY, false),
+  SITE_DARK(Family.SITE, false),
+  FAR_LEADER(Family.SITE, false),
   /** A fault that ends by itself, and leaves nothing to repair. */
   NOTHING_LASTING(Family.PASSING, false);
 
@@ -71,6 +73,7 @@ public enum MalfunctionKind {
     DISK,
     CLIENTS,
     IDENTITY,
+    SITE,
     PASSING
   }
 
@@ -108,6 +111,8 @@ public enum MalfunctionKind {
           NODE_BEHIND,
           WRONG_RULE,
           FORGOTTEN_SWITCH,
+          SITE_DARK,
+          FAR_LEADER,
           NOTHING_LASTING ->
           false;
       default -> true;

@@ -107,7 +107,7 @@ public record Reserve(Set<NodeId> slowNodes, Set<Link> slowLinks) {
     return topology.hasQuorum() && !timely(topology).hasQuorum();
   }
 
-  private Topology timely(Topology topology) {
+  Topology timely(Topology topology) {
     return new Topology(
         topology.voters(),
         Sets.difference(topology.running(), slowNodes),

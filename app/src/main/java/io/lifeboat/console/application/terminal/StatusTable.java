@@ -19,6 +19,7 @@ import io.lifeboat.console.application.state.headline.Headline;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.NodeFormatter;
+import io.lifeboat.console.application.state.narration.SiteFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Columns;
@@ -67,7 +68,7 @@ final class StatusTable {
     for (ObservedNode node : state.remainingNodes()) {
       rows.add(
           List.of(
-              node.node().value(),
+              messages.nameOf(node.node()),
               messages.format(NodeFormatter.role(node)),
               hasFigures(node) ? String.valueOf(node.term()) : NONE,
               hasFigures(node) ? String.valueOf(node.commitIndex()) : NONE,
@@ -80,6 +81,7 @@ final class StatusTable {
     Columns.formatTable(rows, column -> column == 2 || column == 3)
         .forEach(row -> lines.add(row.stripTrailing()));
     lines.add("");
+    SiteFormatter.lines(state).forEach(line -> lines.add(messages.format(line)));
     Optional.ofNullable(external.clusterVersion())
         .ifPresent(version -> lines.add(messages.get(TerminalMsg.CLUSTER_VERSION, version)));
     state.storeUse().ifPresent(use -> lines.add(messages.format(use.describe())));
@@ -118,7 +120,7 @@ final class StatusTable {
                     check -> Text.of(TerminalMsg.NODE_CHECKS, check.name(), check.answer().label()))
                 .toList();
         lines.add(
-            node.node().value()
+            messages.nameOf(node.node())
                 + "  "
                 + checks.stream().map(messages::format).collect(Collectors.joining(" · ")));
       }

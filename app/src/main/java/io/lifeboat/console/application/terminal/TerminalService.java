@@ -81,7 +81,8 @@ public final class TerminalService {
 
   TerminalReply answer(TerminalRequest request) {
     EngineKind engine = cluster.config().engine();
-    Messages messages = Messages.of(request.language()).forEngine(engine);
+    Messages messages =
+        Messages.of(request.language()).forEngine(engine).forSystem(cluster.config().system());
     if (request.kind() != TerminalRequest.Kind.ENGINE
         && request.kind() != TerminalRequest.Kind.TASK
         && restriction.get() == Restriction.CLUSTER_HIDDEN) {

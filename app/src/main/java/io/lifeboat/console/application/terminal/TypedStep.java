@@ -9,6 +9,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicySource;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.Step;
@@ -74,7 +75,7 @@ public final class TypedStep {
       return new StepAction.Fixed(new NemesisCommand.RevertFault(words.getLast()));
     }
     String name = findName(words.isEmpty() ? "" : words.getFirst());
-    Map<String, String> values = assign(name, words.subList(1, words.size()));
+    Map<String, String> values = assign(name, words.subList(1, words.size()), state.system());
     if (name.equals(CommandKind.HEAL_ALL.word()) && values.isEmpty()) {
       // The parser would give "scenario" as the reason.
       return new StepAction.Fixed(new NemesisCommand.HealAll(""));
@@ -146,8 +147,8 @@ public final class TypedStep {
                 null));
   }
 
-  private static Map<String, String> assign(String name, List<String> words)
-      throws MistakeException {
+  private static Map<String, String> assign(
+      String name, List<String> words, SystemDescription system) throws MistakeException {
     List<String> fields = StepKinds.fields(name).stream().filter(TypedStep::isOffered).toList();
     Map<String, String> values = new LinkedHashMap<>();
     Deque<String> bare = new ArrayDeque<>();
@@ -165,7 +166,7 @@ public final class TypedStep {
     }
     for (String field : fields) {
       if (!bare.isEmpty() && !values.containsKey(field)) {
-        values.put(field, take(field, bare));
+        values.put(field, take(field, bare, system));
       }
     }
     if (!bare.isEmpty()) {
@@ -192,19 +193,21 @@ public final class TypedStep {
   }
 
   /** Targets and groups may be several words. */
-  private static String take(String field, Deque<String> bare) {
+  private static String take(String field, Deque<String> bare, SystemDescription system) {
     StringBuilder value = new StringBuilder(bare.removeFirst());
     while ((field.equals(TARGET) || field.equals(GROUPS))
         && !bare.isEmpty()
-        && namesNodes(bare.getFirst())) {
+        && namesNodes(bare.getFirst(), system)) {
       value.append(field.equals(TARGET) ? ',' : '/').append(bare.removeFirst());
     }
     return value.toString();
   }
 
-  private static boolean namesNodes(String word) {
+  private static boolean namesNodes(String word, SystemDescription system) {
     String first = KeywordMatcher.normalize(word.split(",", -1)[0]);
     return first.matches("n\\d+|client")
+        || system.findNode(first).isPresent()
+        || system.findSite(first).isPresent()
         || Stream.of(Target.ByRole.values()).anyMatch(role -> role.word().equals(first));
   }
 
@@ -215,7 +218,8 @@ public final class TypedStep {
             .mapToInt(node -> node.node().number())
             .max()
             .orElse(ClusterConfig.MAX_SIZE);
-    StepKinds.Context context = StepKinds.Context.byHand(size, MAX_DURATION_MS, state.workload());
+    StepKinds.Context context =
+        StepKinds.Context.byHand(size, MAX_DURATION_MS, state.workload()).in(state.system());
     for (int number = 1; number <= size; number++) {
       NodeId node = NodeId.of(number);
       if (!state.members().all().contains(node)) {
@@ -237,7 +241,7 @@ public final class TypedStep {
 
   private static Located valueOf(String field, String typed) {
     return switch (field) {
-      case "key", "value", "reason", "backup", "flags" -> text(typed);
+      case "key", "value", "reason", "backup", "flags", "site", "node", "with" -> text(typed);
       case TARGET, "from", "to", "kinds" -> list(typed);
       case GROUPS ->
           new Located.Arr(

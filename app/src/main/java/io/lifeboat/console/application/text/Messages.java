@@ -1,6 +1,9 @@
 package io.lifeboat.console.application.text;
 
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Site;
+import io.lifeboat.cluster.model.SystemDescription;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
 import java.time.Duration;
@@ -22,9 +25,9 @@ import org.slf4j.LoggerFactory;
  * can be changed at any time.
  *
  * <p>Arguments: a nested {@link Text} or {@link MessageKey} is translated too, a collection is
- * listed as usual in the language ("n1, n2 and n3"), a {@link Duration} is shown in milliseconds or
- * seconds, and numbers follow the locale. Patterns are those of {@link MessageFormat}; apostrophes
- * in them are typographic.
+ * listed as usual in the language ("n1, n2 and n3"), a node has its name in the system, a {@link
+ * Duration} is shown in milliseconds or seconds, and numbers follow the locale. Patterns are those
+ * of {@link MessageFormat}; apostrophes in them are typographic.
  */
 public final class Messages {
   private static final Logger log = LoggerFactory.getLogger(Messages.class);
@@ -39,6 +42,7 @@ public final class Messages {
   private final Language language;
   private final boolean strict;
   private final EngineKind engine;
+  private final SystemDescription system;
 
   /**
    * Cached, because parsing a pattern takes longer than using it, and some are used ten times a
@@ -48,7 +52,8 @@ public final class Messages {
 
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-  private Messages(Language language, boolean strict, EngineKind engine) {
+  private Messages(Language language, boolean strict, EngineKind engine, SystemDescription system) {
+    this.system = system;
     this.engine = engine;
     this.language = language;
     this.strict = strict;
@@ -56,17 +61,26 @@ public final class Messages {
 
   /** For the user interface: a missing message is shown as ⟦its key⟧ and logged once. */
   public static Messages of(Language language) {
-    return new Messages(language, false, EngineKind.ATOMIX);
+    return new Messages(language, false, EngineKind.ATOMIX, SystemDescription.NONE);
   }
 
   /** For tests: a missing or invalid message throws. */
   public static Messages strict(Language language) {
-    return new Messages(language, true, EngineKind.ATOMIX);
+    return new Messages(language, true, EngineKind.ATOMIX, SystemDescription.NONE);
   }
 
   /** Returns messages that use this engine's terminology. */
   public Messages forEngine(EngineKind other) {
-    return other == engine ? this : new Messages(language, strict, other);
+    return other == engine ? this : new Messages(language, strict, other, system);
+  }
+
+  /** Returns messages that use this system's names for nodes and requests. */
+  public Messages forSystem(SystemDescription other) {
+    return other.equals(system) ? this : new Messages(language, strict, engine, other);
+  }
+
+  public String nameOf(NodeId node) {
+    return system.nameOf(node);
   }
 
   public Language language() {
@@ -132,7 +146,8 @@ public final class Messages {
     return new Vocabulary(
             engine.algorithm(),
             bundle(Vocabulary.bundleOf(engine.algorithm())),
-            bundle(Vocabulary.bundleOf(engine)))
+            bundle(Vocabulary.bundleOf(engine)),
+            system.requests())
         .pattern(key, bundle(key.bundle()).getString(key.key()));
   }
 
@@ -145,6 +160,8 @@ public final class Messages {
 
   private Object formatArgument(Object argument) {
     return switch (argument) {
+      case NodeId node -> nameOf(node);
+      case SiteOf(NodeId node) -> system.siteOf(node).map(Site::name).orElseGet(() -> nameOf(node));
       case Text text -> format(text);
       case MessageKey key -> format(key, List.of());
       case Collection<?> several -> formatList(several);

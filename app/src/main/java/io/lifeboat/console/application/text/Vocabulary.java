@@ -2,6 +2,9 @@ package io.lifeboat.console.application.text;
 
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.scenario.SystemFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.ResourceBundle;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -11,10 +14,16 @@ import java.util.regex.Pattern;
  * The words of one algorithm, from the bundle {@code vocabulary-ALGORITHM}. In a message, {@code
  * [[term]]} stands for such a word, and {@code [[raft:TEXT]]} for text that only Raft shows. Where
  * the meaning differs, the vocabulary has the whole message under {@code bundle.key}. A second
- * engine of the algorithm has such messages in a further bundle.
+ * engine of the algorithm has such messages in a further bundle. {@code [[checkout:TEXT]]} stands
+ * for the system's name of that request, or else for the text. After a bar, a form with {@code %}
+ * for the name may follow.
  */
-record Vocabulary(Algorithm algorithm, ResourceBundle words, ResourceBundle ofEngine) {
-  private static final Pattern REFERENCE = Pattern.compile("\\[\\[(\\w+)(?::(.*?))?]]");
+record Vocabulary(
+    Algorithm algorithm,
+    ResourceBundle words,
+    ResourceBundle ofEngine,
+    Map<String, String> requests) {
+  private static final Pattern REFERENCE = Pattern.compile("\\[\\[([\\w-]+)(?::(.*?))?]]");
 
   static String bundleOf(Algorithm algorithm) {
     return "vocabulary-" + algorithm.word();
@@ -41,6 +50,18 @@ record Vocabulary(Algorithm algorithm, ResourceBundle words, ResourceBundle ofEn
     if (text == null) {
       return words.getString(name);
     }
+    if (SystemFormat.REQUESTS.contains(name)) {
+      List<String> forms = List.of(text.split("\\|", 2));
+      String own = forms.size() == 1 ? "%" : forms.getLast();
+      return requests.containsKey(name)
+          ? own.replace("%", quote(requests.get(name)))
+          : forms.getFirst();
+    }
     return name.equals(algorithm.word()) ? text : "";
+  }
+
+  /** A user's name is text in a pattern, whatever characters it has. */
+  private static String quote(String name) {
+    return name.replace("'", "''").replaceAll("[{}]['{}]*", "'$0'");
   }
 }

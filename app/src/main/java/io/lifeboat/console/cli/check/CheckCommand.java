@@ -1,12 +1,17 @@
 package io.lifeboat.console.cli.check;
 
+import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.HostsFile;
 import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.scenario.SystemFormat;
 import io.lifeboat.console.application.check.Diagnostic;
 import io.lifeboat.console.application.check.FileKind;
+import io.lifeboat.console.application.state.narration.SiteFormatter;
 import io.lifeboat.console.application.text.CheckMsg;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CliMsg;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -38,6 +43,7 @@ public final class CheckCommand extends BaseCommand {
   private static final List<String> ENDINGS =
       List.of(".json", ".drill.json", PolicyLanguage.LUA.suffix(), PolicyLanguage.PYTHON.suffix());
   private static final String HOSTS = "hosts";
+  private static final List<String> OF_SYSTEM = List.of("sites", "requests", "keys");
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "${check.parameter-file}")
   private List<String> files = List.of();
@@ -92,6 +98,17 @@ public final class CheckCommand extends BaseCommand {
     if (document instanceof Located.Obj object && object.fields().containsKey(HOSTS)) {
       HostsFile.load(path);
       terminal.out().println(messages.get(CheckMsg.HOSTS_SOUND, file.name()));
+      return ExitCode.HOLDS;
+    }
+    if (document instanceof Located.Obj object
+        && !Collections.disjoint(object.fields().keySet(), OF_SYSTEM)) {
+      SystemDescription system = SystemFormat.parse(file.name(), file.text());
+      terminal
+          .out()
+          .println(messages.get(SiteMsg.SYSTEM_SOUND, file.name(), system.sites().size()));
+      SiteFormatter.forecast(system, EngineKind.ATOMIX)
+          .map(messages::format)
+          .ifPresent(terminal.out()::println);
       return ExitCode.HOLDS;
     }
     FileKind kind =

@@ -1,6 +1,7 @@
 package io.lifeboat.console.cli.check;
 
 import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.scenario.SystemFiles;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.check.Examples;
 import io.lifeboat.console.application.check.FileKind;
@@ -34,7 +35,8 @@ public final class NewCommand extends BaseCommand {
     SCENARIO,
     DRILL,
     DEMONSTRATION,
-    POLICY
+    POLICY,
+    SYSTEM
   }
 
   public NewCommand(CommandContext context) {
@@ -44,7 +46,12 @@ public final class NewCommand extends BaseCommand {
   @Override
   protected int run() throws UserErrorException {
     Kind kind = OptionValues.constant("KIND", Kind.class, kindName);
-    String text = kind == Kind.POLICY ? policy() : file(FileKind.valueOf(kind.name()));
+    String text =
+        switch (kind) {
+          case POLICY -> policy();
+          case SYSTEM -> system();
+          case SCENARIO, DRILL, DEMONSTRATION -> file(FileKind.valueOf(kind.name()));
+        };
     out.write(text, terminal, messages);
     return ExitCode.HOLDS;
   }
@@ -54,6 +61,14 @@ public final class NewCommand extends BaseCommand {
     return name == null
         ? Examples.template(json, messages.language())
         : Examples.find(json, name).orElseThrow(() -> notShipped(name, Examples.names(json)));
+  }
+
+  private String system() throws UserErrorException {
+    String name = from;
+    return name == null
+        ? Examples.systemTemplate(messages.language())
+        : SystemFiles.findShippedText(name)
+            .orElseThrow(() -> notShipped(name, SystemFiles.SHIPPED));
   }
 
   private String policy() throws UserErrorException {

@@ -1,5 +1,7 @@
 package io.lifeboat.console.cli.check;
 
+import io.lifeboat.cluster.format.JsonSchema;
+import io.lifeboat.cluster.scenario.SystemFormat;
 import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.cli.common.BaseCommand;
 import io.lifeboat.console.cli.common.CommandContext;
@@ -18,13 +20,25 @@ public final class SchemaCommand extends BaseCommand {
 
   @Mixin private final OutOption out = new OutOption();
 
+  private enum Kind {
+    SCENARIO,
+    DRILL,
+    DEMONSTRATION,
+    SYSTEM
+  }
+
   public SchemaCommand(CommandContext context) {
     super(context);
   }
 
   @Override
   protected int run() throws UserErrorException {
-    out.write(OptionValues.constant("KIND", FileKind.class, word).schema(), terminal, messages);
+    Kind kind = OptionValues.constant("KIND", Kind.class, word);
+    String schema =
+        kind == Kind.SYSTEM
+            ? JsonSchema.of("Lifeboat system", SystemFormat.SHAPE)
+            : FileKind.valueOf(kind.name()).schema();
+    out.write(schema, terminal, messages);
     return ExitCode.HOLDS;
   }
 }

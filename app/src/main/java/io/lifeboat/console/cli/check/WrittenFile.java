@@ -3,6 +3,7 @@ package io.lifeboat.console.cli.check;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.JsonText;
 import io.lifeboat.cluster.scenario.ScenarioParser;
+import io.lifeboat.cluster.scenario.SystemFiles;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.cluster.text.TextTooLongException;
 import io.lifeboat.console.application.check.Examples;
@@ -28,7 +29,7 @@ public record WrittenFile(String name, String text, int bytes, @Nullable Path pa
       String name = path.toString();
       byte[] bytes = in.readNBytes(ScenarioParser.MAX_KIB * 1024 + 1);
       String text = JsonText.read(name, new ByteArrayInputStream(bytes), ScenarioParser.MAX_KIB);
-      return new WrittenFile(name, text, bytes.length, path);
+      return new WrittenFile(name, SystemFiles.inline(path, text), bytes.length, path);
     }
   }
 

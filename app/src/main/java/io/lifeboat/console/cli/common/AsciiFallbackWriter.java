@@ -66,6 +66,7 @@ final class AsciiFallbackWriter extends FilterWriter {
       case '→' -> "->";
       case '←' -> "<-";
       case '↔' -> "<->";
+      case '▾' -> "v";
       case '±' -> "+/-";
       case '≥' -> ">=";
       case '≤' -> "<=";

@@ -3,6 +3,7 @@ package io.lifeboat.console.cli.common;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
 import io.lifeboat.cluster.model.Placement;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.storage.datadir.StoredCluster;
 import io.lifeboat.console.application.text.DeploymentMsg;
@@ -70,5 +71,9 @@ public record DataOption(@Nullable Path directory, @Nullable StoredCluster store
 
   public ToleranceLevel toleranceOr(ToleranceLevel byDefault) {
     return stored == null ? byDefault : stored.tolerance();
+  }
+
+  public SystemDescription system() {
+    return stored == null ? SystemDescription.NONE : stored.system();
   }
 }

@@ -134,7 +134,11 @@ final class RehearseCommand extends BaseCommand {
 
   private Play print(Drill drill, Play play) {
     progress.update("", true);
-    PlayFormatter.lines(play, messages.forEngine(drill.initialCluster().engine()))
+    PlayFormatter.lines(
+            play,
+            messages
+                .forEngine(drill.initialCluster().engine())
+                .forSystem(drill.initialCluster().system()))
         .forEach(terminal.out()::println);
     return play;
   }

@@ -124,7 +124,11 @@ public final class ScoreCommand extends BaseCommand {
           terminal, messages.get(isVoid ? DrillMsg.END_NO_FAULT : CliMsg.SCORE_NO_DRILL, file));
       return ExitCode.NOT_KNOWN;
     }
-    new DebriefPrinter(console, messages.forEngine(recorded.reducer().actualState().run().engine()))
+    new DebriefPrinter(
+            console,
+            messages
+                .forEngine(recorded.reducer().actualState().run().engine())
+                .forSystem(recorded.reducer().actualState().system()))
         .printScore(
             Debrief.of(recorded.reducer(), Objects.requireNonNull(recorded.reducer().progress())));
     if (result.missing() > 0) {

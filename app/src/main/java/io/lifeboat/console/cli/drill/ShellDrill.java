@@ -55,7 +55,11 @@ final class ShellDrill {
     this.context = context;
     this.options = options;
     choice = Objects.requireNonNull(options.drill());
-    messages = context.messages().forEngine(options.cluster().engine());
+    messages =
+        context
+            .messages()
+            .forEngine(options.cluster().engine())
+            .forSystem(options.cluster().system());
     out = context.terminal().out();
   }
 

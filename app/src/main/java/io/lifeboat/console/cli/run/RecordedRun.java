@@ -71,7 +71,8 @@ final class RecordedRun {
       return runner.run(scenario, config, listener);
     }
     try (EventPrinter narrative =
-        new EventPrinter(console, messages.forEngine(config.engine()), telling)) {
+        new EventPrinter(
+            console, messages.forEngine(config.engine()).forSystem(config.system()), telling)) {
       return runner.run(
           scenario,
           config,

@@ -193,7 +193,8 @@ public final class RunCommand extends BaseCommand {
       console.flush();
       throw e;
     }
-    new RunTable(console, messages.forEngine(scenario.engine())).print(result);
+    new RunTable(console, messages.forEngine(scenario.engine()).forSystem(scenario.system()))
+        .print(result);
     run.printHistoryLocation();
     report.finish(result.toJson(), messages);
     return ExitCode.of(result.verdict());

@@ -27,6 +27,7 @@ import io.lifeboat.console.ui.kit.context.Navigator;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Confirmation;
 import io.lifeboat.console.ui.kit.display.Display;
+import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.fx.NodeCaches;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
@@ -87,6 +88,7 @@ public final class ConsoleWindow implements Navigator {
   private final WindowRole role;
   private final ViewContext context;
   private final I18n i18n;
+  private final FilePicker files;
   private final Display display;
   private final BooleanProperty isSimulated = new SimpleBooleanProperty();
   private final MessageLine message = new MessageLine();
@@ -118,6 +120,7 @@ public final class ConsoleWindow implements Navigator {
     this.display = display;
     role = setup.role();
     WindowServices.ClusterAccess cluster = services.cluster();
+    files = services.files();
     Actions actions = new Actions(cluster.commands(), display::latest);
     actions.setOnRefused(this::onCommandRefused);
     actions.setOnDataLoss(this::askBeforeDataLoss);
@@ -327,6 +330,7 @@ public final class ConsoleWindow implements Navigator {
     NewClusterView form =
         new NewClusterView(
             i18n,
+            files,
             NewClusterSettings.of(display.latest(), wantsProcesses),
             Objects.requireNonNull(role.otherClusters()).start(),
             overlays::close);
@@ -491,7 +495,7 @@ public final class ConsoleWindow implements Navigator {
     Long event = selection.event();
     if (event != null) {
       // The explanation is written before the first frame has chosen the algorithm's terms.
-      i18n.useTerminology(display.shown().run().engine());
+      i18n.useTerminology(display.shown().run().engine(), display.shown().system());
       panels.dock().events().open(event);
     }
   }
@@ -545,7 +549,7 @@ public final class ConsoleWindow implements Navigator {
   }
 
   private void draw(ConsoleState shown, long now) {
-    i18n.useTerminology(shown.run().engine());
+    i18n.useTerminology(shown.run().engine(), shown.system());
     ensureNodeSelected(shown);
     Headline headline = healing.headline(shown);
     // Commands act on the present, also while the display is frozen.

@@ -2,17 +2,25 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.SystemDescription;
+import io.lifeboat.cluster.scenario.SystemFiles;
+import io.lifeboat.cluster.scenario.SystemFormat;
 import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.text.DeploymentMsg;
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Converters;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -32,16 +40,35 @@ final class NewClusterView extends StackPane {
   private static final List<Integer> TIMEOUTS_MS =
       List.of(250, ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS, 1_000, 2_000, 5_000);
 
+  private static final double COLUMN_WIDTH = 520;
+
   private final I18n i18n;
   private final CheckBox processes = new CheckBox();
   private final CheckBox encrypted = new CheckBox();
   private final ToggleGroup engines = new ToggleGroup();
   private final ComboBox<Integer> nodes = new ComboBox<>();
+  private final ComboBox<Integer> sites = new ComboBox<>();
+  private final SystemDescription current;
+  private final SystemForm systemForm;
   private final ComboBox<Integer> timeout = new ComboBox<>();
+  private boolean isTimeoutChosen;
 
   NewClusterView(
-      I18n i18n, NewClusterSettings now, Consumer<NewClusterSettings> start, Runnable cancel) {
+      I18n i18n,
+      FilePicker files,
+      NewClusterSettings now,
+      Consumer<NewClusterSettings> start,
+      Runnable cancel) {
     this.i18n = i18n;
+    current = now.system();
+    systemForm =
+        new SystemForm(
+            i18n,
+            files,
+            engines
+                .selectedToggleProperty()
+                .map(chosen -> (EngineKind) chosen.getUserData())
+                .orElse(now.engine()));
     processes.setId("new-cluster-processes");
     processes.setText(i18n.text(DeploymentMsg.NEW_PROCESSES));
     processes.setSelected(now.processes());
@@ -71,26 +98,75 @@ final class NewClusterView extends StackPane {
                 .selectedToggleProperty()
                 .map(chosen -> ((EngineKind) chosen.getUserData()).isExternal()));
 
-    HBox buttons =
-        new HBox(
-            8,
-            button(UiMsg.NEW_CLUSTER_START, () -> start.accept(choice())),
-            button(UiMsg.NEW_CLUSTER_CANCEL, cancel));
+    Button startButton = button(UiMsg.NEW_CLUSTER_START, () -> start.accept(choice()));
+    HBox buttons = new HBox(8, startButton, button(UiMsg.NEW_CLUSTER_CANCEL, cancel));
+    Label layout = label(SiteMsg.LAYOUT, "panel-heading");
+    layout.setLabelFor(sites);
     VBox box =
         new VBox(
             10,
             label(UiMsg.NEW_CLUSTER, "overlay-title"),
             label(UiMsg.NEW_CLUSTER_ALGORITHM, "panel-heading"),
             options,
-            new HBox(24, new VBox(6, count, nodes), new VBox(6, wait, timeout)),
+            new HBox(
+                16,
+                new VBox(6, count, nodes),
+                new VBox(6, layout, sites),
+                new VBox(6, wait, timeout)),
             pace,
             processes,
             encrypted,
             label(UiMsg.NEW_CLUSTER_WARNING, "muted"),
             buttons);
-    box.getStyleClass().add("overlay-box");
-    box.setMaxSize(560, USE_PREF_SIZE);
-    getChildren().add(box);
+    box.setPrefWidth(COLUMN_WIDTH);
+    systemForm.setPrefWidth(COLUMN_WIDTH);
+    HBox columns = Boxes.styled(new HBox(24, box, systemForm), "overlay-box");
+    columns.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
+    getChildren().add(columns);
+    offerLayouts(startButton);
+  }
+
+  private void offerLayouts(Button startButton) {
+    sites.setId("new-cluster-sites");
+    IntStream.rangeClosed(1, SystemFormat.MAX_SITES).forEach(sites.getItems()::add);
+    sites.setConverter(Converters.of(count -> i18n.text(SiteMsg.LAYOUT_OF, count)));
+    sites.setValue(Math.max(1, current.sites().size()));
+    systemForm.showNames(current);
+    sites
+        .valueProperty()
+        .subscribe(count -> {
+          Labels.setShown(systemForm, count > 1);
+          nodes.setDisable(count > 1);
+          if (count > 1) {
+            systemForm.showSites(
+                count == current.sites().size() ? current : SystemFiles.exampleWith(count));
+          }
+          follow(startButton);
+        });
+    systemForm.system().subscribe(_ -> follow(startButton));
+  }
+
+  /** The sites decide the number of nodes, and the shortest timeout that suits them. */
+  private void follow(Button startButton) {
+    SystemDescription system = systemForm.system().getValue();
+    boolean hasSites = sites.getValue() > 1;
+    startButton.setDisable(hasSites && system == null);
+    if (hasSites && system != null) {
+      nodes.setValue(system.size());
+      if (!isTimeoutChosen && !system.equals(current)) {
+        timeout.setValue(ClusterConfig.electionTimeoutMsFor(system));
+      }
+    }
+  }
+
+  /** Names without sites stay as long as they fit the cluster. */
+  private SystemDescription chosenSystem() {
+    if (sites.getValue() > 1) {
+      return Objects.requireNonNull(systemForm.system().getValue());
+    }
+    return !current.hasSites() && (current.size() == 0 || current.size() == nodes.getValue())
+        ? current
+        : SystemDescription.NONE;
   }
 
   /** Fills the list of timeouts, and returns the line that explains the chosen one. */
@@ -104,6 +180,7 @@ final class NewClusterView extends StackPane {
             Stream.concat(TIMEOUTS_MS.stream(), Stream.of(currentMs)).distinct().sorted().toList());
     timeout.setConverter(Converters.of(ms -> i18n.text(UiMsg.NEW_CLUSTER_SECONDS, ms / 1e3)));
     timeout.setValue(currentMs);
+    timeout.valueProperty().subscribe((_, _) -> isTimeoutChosen |= timeout.isFocused());
     Label pace =
         Labels.bound(
             timeout
@@ -124,7 +201,8 @@ final class NewClusterView extends StackPane {
         nodes.getValue(),
         processes.isSelected(),
         encrypted.isSelected(),
-        timeout.getValue());
+        timeout.getValue(),
+        chosenSystem());
   }
 
   private RadioButton option(EngineKind engine, EngineKind current) {
@@ -141,7 +219,7 @@ final class NewClusterView extends StackPane {
     return option;
   }
 
-  private Label label(UiMsg text, String style) {
+  private Label label(MessageKey text, String style) {
     return Labels.of(i18n.text(text), style);
   }
 

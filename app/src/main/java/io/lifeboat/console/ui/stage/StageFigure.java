@@ -47,7 +47,7 @@ final class StageFigure extends Figure {
     }
     double value = reading.value().getAsDouble();
     return switch (reading.measure()) {
-      case FOUND, UNSERVED -> DurationFormatter.of((long) value, i18n);
+      case FOUND, UNSERVED, WRITE -> DurationFormatter.of((long) value, i18n);
       case CRITICAL, SERVED -> ServiceFormatter.percent(value, i18n);
       case FAILED, TERM, LOST -> i18n.number(value, 0);
       case NODES -> i18n.text(PresentMsg.NODES_OF, (int) value, reading.voters());

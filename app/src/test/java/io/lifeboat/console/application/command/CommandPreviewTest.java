@@ -35,6 +35,7 @@ import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
+import io.lifeboat.cluster.scenario.SystemFiles;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.Golden;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -338,6 +339,11 @@ class CommandPreviewTest {
             "n1 and n3 share a host",
             Facts.healthy(3).add(new Fact.NodesHosted(Map.of(N1, "a", N2, "b", N3, "a"))),
             new NemesisCommand.LoseHost(N3, 0)),
+        of("3 + 2 in two sites", inTwoSites(), new NemesisCommand.LoseSite("Frankfurt", 0)),
+        of("3 + 2 in two sites", inTwoSites(), new NemesisCommand.LoseSite("Paris", 0)),
+        of("3 + 2 in two sites", inTwoSites(), new NemesisCommand.CutSite("Frankfurt", 0)),
+        of("3 + 2 in two sites", inTwoSites(), new OperatorCommand.FenceSite("Paris")),
+        of("3 + 2 in two sites", inTwoSites(), new OperatorCommand.AddNode(NodeId.of(6))),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.VerifyBackup("backup-1")),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.RestoreBackup("backup-1", null)),
         of(
@@ -545,6 +551,7 @@ class CommandPreviewTest {
       lines.add(
           messages
               .forEngine(state.run().engine())
+              .forSystem(state.system())
               .format(CommandPreview.preview(one.commands(), state)));
     }
     Golden.compare("previews", "previews." + language.tag() + ".txt", lines);
@@ -569,6 +576,10 @@ class CommandPreviewTest {
 
     assertThat(CommandCheck.check(new OperatorCommand.AddNode(N5), after).isAllowed()).isTrue();
     assertThat(CommandCheck.check(new OperatorCommand.StartNode(N2), after).isAllowed()).isFalse();
+  }
+
+  private static Facts inTwoSites() {
+    return Facts.healthy(5).add(new Fact.SystemChanged(SystemFiles.exampleWith(2)));
   }
 
   @Test

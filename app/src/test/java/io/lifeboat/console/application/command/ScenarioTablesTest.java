@@ -68,7 +68,8 @@ class ScenarioTablesTest {
         .filter(fault -> StepKinds.names().contains(fault.word()))
         .filter(fault ->
             fault.description().targets().isNode()
-                || fault.description().targets() == Targets.CLUSTER);
+                || fault.description().targets() == Targets.CLUSTER
+                || fault.description().targets() == Targets.SITE);
   }
 
   private static ManualTable faultTable() {
@@ -140,7 +141,8 @@ class ScenarioTablesTest {
         Arguments.NONE
             .with(Arguments.NODE, fault.description().targets().isNode() ? NodeId.of(2) : null)
             .with("damage", FileDamage.FLIP_BITS)
-            .with("key", "");
+            .with("key", "")
+            .with(Arguments.SITE, "Paris");
     for (Parameter each : fault.description().parameters()) {
       arguments =
           arguments.with(each.name(), Objects.requireNonNullElse(each.fallback(), each.usual()));

@@ -427,7 +427,8 @@ final class EtcdMember implements FaultPoints, ReconfigurableNodeProcess, Observ
   }
 
   @Override
-  public CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(String key, long seed) {
+  public CompletableFuture<Optional<StateCorruptor.Change>> corruptValue(
+      String key, @Nullable String value, long seed) {
     return refuse(Explanation.ETCD_OWN_PROCESS);
   }
 

@@ -333,7 +333,7 @@ final class PeerProxy implements AutoCloseable {
       if (stream != null && !network.refuses(from, to)) {
         Http.close(stream);
       }
-    } else if (network.isFaultFree(from, to)) {
+    } else if (network.isImmediate(from, to)) {
       relay(from, to, message, () -> {});
       pass(request, body);
     } else {

@@ -47,7 +47,7 @@ public final class Kill extends Fault<NemesisCommand.KillNode> {
       return Outcomes.fail(FailReason.WRONG_STATE, refusal.get());
     }
     context.register(context.targets(), new Killed(context.parts.processes(), context.handle()));
-    context.killProcess();
+    context.killProcess(context.handle());
     context.markRunning();
     return Outcomes.ok();
   }

@@ -108,7 +108,7 @@ public final class ChangeState extends Fault<NemesisCommand.ChangeState> {
     boolean intactBefore = !damaged.isStateDamaged(command.node());
     damaged.markStateDamaged(command.node());
     return process
-        .corruptValue(command.key(), context.nextSeed())
+        .corruptValue(command.key(), command.value(), context.nextSeed())
         .handleAsync(
             (changed, error) -> {
               StateCorruptor.Change change = error == null ? changed.orElse(null) : null;

@@ -42,7 +42,7 @@ public final class TearStore extends Fault<NemesisCommand.TearStore> {
     }
     context.beginOnce();
     if (node.process() != null) {
-      context.killProcess();
+      context.killProcess(context.handle());
     }
     CompletableFuture<Outcome> torn =
         node.filesFree()

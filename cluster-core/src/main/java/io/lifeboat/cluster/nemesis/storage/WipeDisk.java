@@ -51,7 +51,7 @@ public final class WipeDisk extends Fault<NemesisCommand.WipeDisk> {
     context.parts.damaged().markFilesDamaged(handle.node());
     context.register(context.targets(), new Wiped(context, handle));
     if (handle.process() != null) {
-      context.killProcess();
+      context.killProcess(context.handle());
     }
     context.markRunning();
     // The deletion waits for the old process to close its files, and the next start for both.

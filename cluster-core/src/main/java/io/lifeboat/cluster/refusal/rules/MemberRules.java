@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.Site;
 import io.lifeboat.cluster.quorum.Membership;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.cluster.text.Phrase;
@@ -55,7 +56,7 @@ public record MemberRules(ClusterState state, NodeRules nodes) {
   public Optional<Outcome.Fail> recover(NodeId survivor) {
     return nodes
         .requirePresent(survivor, Explanation.WAS_REMOVED)
-        .or(() -> refuseIf(state.topology().hasQuorum(), UNSAFE, Explanation.QUORUM_EXISTS))
+        .or(() -> refuseIf(knowsOfQuorum(survivor), UNSAFE, Explanation.QUORUM_EXISTS))
         .or(() ->
             refuseIf(
                 state.node(survivor).status() == NodeStatus.QUARANTINED,
@@ -64,6 +65,17 @@ public record MemberRules(ClusterState state, NodeRules nodes) {
                 survivor))
         .or(this::requireNoChange)
         .or(() -> NodeRules.firstOf(state.presentNodes(), this::requireSettled));
+  }
+
+  /** From inside, a site that is cut off looks like a lost one, so its quorum prevents nothing. */
+  private boolean knowsOfQuorum(NodeId survivor) {
+    Topology known = state.topology();
+    for (Site site : new SiteRules(state).unfencedFor(survivor)) {
+      for (NodeId node : state.system().nodesIn(site, known.running())) {
+        known = known.withoutRunning(node);
+      }
+    }
+    return known.hasQuorum();
   }
 
   private Optional<Outcome.Fail> requireSettled(NodeId node) {

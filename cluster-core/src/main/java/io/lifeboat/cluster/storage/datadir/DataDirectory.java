@@ -3,7 +3,10 @@ package io.lifeboat.cluster.storage.datadir;
 import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Site;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
@@ -350,6 +353,33 @@ public final class DataDirectory implements AutoCloseable {
   public synchronized void storeTolerance(ToleranceLevel level) throws IOException {
     Properties properties = loadProperties(root);
     properties.setProperty(StoredCluster.TOLERANCE, level.name().toLowerCase(Locale.ROOT));
+    store(root, properties);
+  }
+
+  /**
+   * Returns the system of this run, and stores it. Without a given one it is that of the last run,
+   * and nodes that were added since the first start keep their sites.
+   */
+  public synchronized SystemDescription adoptSystem(SystemDescription given) throws IOException {
+    SystemDescription stored = StoredCluster.systemOf(root, loadProperties(root));
+    if (given.equals(SystemDescription.NONE)) {
+      return stored;
+    }
+    SystemDescription system = given;
+    for (NodeId node : given.sites().isEmpty() ? List.<NodeId>of() : NodeId.ALL) {
+      Optional<Site> site = Optional.ofNullable(stored.placed().get(node)).flatMap(given::findSite);
+      if (site.isPresent() || (given.siteOf(node).isEmpty() && Files.isDirectory(of(node)))) {
+        system = system.withNodeIn(node, site.orElse(given.sites().getFirst()));
+      }
+    }
+    storeSystem(system);
+    return system;
+  }
+
+  public synchronized void storeSystem(SystemDescription system) throws IOException {
+    Properties properties = loadProperties(root);
+    properties.setProperty(
+        StoredCluster.SYSTEM, JsonMappers.ONE_LINE.writeValueAsString(system.healed()));
     store(root, properties);
   }
 

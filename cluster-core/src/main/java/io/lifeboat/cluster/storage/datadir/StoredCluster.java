@@ -2,7 +2,9 @@ package io.lifeboat.cluster.storage.datadir;
 
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.text.JsonMappers;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +15,7 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 
 /**
  * What kind of cluster a data directory belongs to.
@@ -20,11 +23,13 @@ import java.util.stream.Stream;
  * @param nodes the number of nodes at its first start
  * @param tolerance the level that it had last
  */
-public record StoredCluster(int nodes, EngineKind engine, ToleranceLevel tolerance) {
+public record StoredCluster(
+    int nodes, EngineKind engine, ToleranceLevel tolerance, SystemDescription system) {
   static final String NODES = "nodes";
   static final String ALGORITHM = "algorithm";
   static final String ENGINE = "engine";
   static final String TOLERANCE = "tolerance";
+  static final String SYSTEM = "system";
 
   private static final Pattern RECORDED_LEVEL =
       Pattern.compile("\"kind\":\"tolerance-changed\",\"level\":\"(NONE|LOW|MEDIUM|HIGH)\"");
@@ -46,7 +51,20 @@ public record StoredCluster(int nodes, EngineKind engine, ToleranceLevel toleran
             engineOf(root, note),
             level == null
                 ? legacyToleranceLevel(root)
-                : parseEnum(ToleranceLevel.values(), root, TOLERANCE, level)));
+                : parseEnum(ToleranceLevel.values(), root, TOLERANCE, level),
+            systemOf(root, note)));
+  }
+
+  static SystemDescription systemOf(Path root, Properties note) throws DataDirectoryException {
+    String json = note.getProperty(SYSTEM);
+    try {
+      return json == null
+          ? SystemDescription.NONE
+          : JsonMappers.ONE_LINE.readValue(json, SystemDescription.class);
+    } catch (JacksonException e) {
+      throw new DataDirectoryException(
+          root.resolve(DataDirectory.NOTE) + " has a system that cannot be read", e);
+    }
   }
 
   static EngineKind engineOf(Path root, Properties note) throws DataDirectoryException {

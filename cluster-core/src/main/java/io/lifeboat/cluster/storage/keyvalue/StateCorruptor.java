@@ -33,13 +33,14 @@ public final class StateCorruptor {
   }
 
   /**
-   * Flips one bit of a value in memory without updating checksum and digest. Call it on the
-   * replica's state thread.
+   * Changes a value in memory without updating checksum and digest. Call it on the replica's state
+   * thread.
    *
    * @param key the key; if it is empty, {@code random} chooses one
+   * @param value the wrong value; null, or the right one, flips a bit
    * @return the change as it was then read from memory, or null when there is no such key
    */
-  public @Nullable Change changeSilently(String key, Random random) {
+  public @Nullable Change changeSilently(String key, @Nullable String value, Random random) {
     KeyValueState now = state;
     if (now == null) {
       return null;
@@ -49,8 +50,9 @@ public final class StateCorruptor {
     if (chosen == null || before == null) {
       return null;
     }
-    now.changeSilently(
-        chosen, new Versioned(flipOneBit(before.value()), before.version(), before.revision()));
+    String wrong =
+        value == null || value.equals(before.value()) ? flipOneBit(before.value()) : value;
+    now.changeSilently(chosen, new Versioned(wrong, before.version(), before.revision()));
     Versioned after = now.peek(chosen);
     return after == null ? null : new Change(chosen, before.value(), after.value(), 0);
   }

@@ -63,7 +63,7 @@ class ExcerptTest {
   void lookingFindsNothingButScrubFindsSmallGroupAtOnce() {
     IntStream.range(0, 100_000).forEach(i -> put("key-of-the-load" + i, "v".repeat(64)));
     put("price", "100");
-    probe.tamper().changeSilently("price", new Random(1));
+    probe.tamper().changeSilently("price", null, new Random(1));
     assertThat(excerpt(index, "price").values().get("price").value()).isEqualTo("900");
     assertThat(probe.isCorrupted()).as("after a look").isFalse();
 
@@ -74,7 +74,7 @@ class ExcerptTest {
   @Test
   void boundedStepsOfScrubCoverLargeGroup() {
     IntStream.range(0, 100_000).forEach(i -> put("key-of-the-load" + i, "v".repeat(64)));
-    probe.tamper().changeSilently("key-of-the-load99999", new Random(1));
+    probe.tamper().changeSilently("key-of-the-load99999", null, new Random(1));
 
     IntStream.range(0, 90).forEach(step -> probe.scrub());
     assertThat(probe.isCorrupted()).isFalse();

@@ -197,7 +197,7 @@ class StagedRestoreTest {
   /** Damages the key, and returns what a comparison will report of it. */
   private ChangedEntry damage(String key) {
     put(key);
-    probe.tamper().changeSilently(key, new Random(1));
+    probe.tamper().changeSilently(key, null, new Random(1));
     return new ChangedEntry(key, 1, 2);
   }
 

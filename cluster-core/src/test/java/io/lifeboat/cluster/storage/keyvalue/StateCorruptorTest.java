@@ -27,7 +27,7 @@ class StateCorruptorTest {
     assertThat(before.summarize().digestError()).isZero();
 
     StateCorruptor.Change change =
-        Objects.requireNonNull(tamper.changeSilently("", new Random(seed)));
+        Objects.requireNonNull(tamper.changeSilently("", null, new Random(seed)));
 
     assertThat(change.after()).isNotEqualTo(change.before());
     assertThat(Objects.requireNonNull(state.peek(change.key())).value()).isEqualTo(change.after());
@@ -52,17 +52,17 @@ class StateCorruptorTest {
     for (int i = 0; i < 50; i++) {
       state.put("k" + i, "v", i + 1);
     }
-    assertThat(Objects.requireNonNull(tamper.changeSilently("", new Random(4))).key())
-        .isEqualTo(Objects.requireNonNull(tamper.changeSilently("", new Random(4))).key());
+    assertThat(Objects.requireNonNull(tamper.changeSilently("", null, new Random(4))).key())
+        .isEqualTo(Objects.requireNonNull(tamper.changeSilently("", null, new Random(4))).key());
   }
 
   @Test
   void returnsNullWithoutKeyToChange() {
-    assertThat(tamper.changeSilently("", new Random(1))).as("no state yet").isNull();
+    assertThat(tamper.changeSilently("", null, new Random(1))).as("no state yet").isNull();
     tamper.attach(state);
-    assertThat(tamper.changeSilently("", new Random(1))).as("no keys").isNull();
+    assertThat(tamper.changeSilently("", null, new Random(1))).as("no keys").isNull();
     state.put("a", "1", 1);
-    assertThat(tamper.changeSilently("b", new Random(1))).isNull();
+    assertThat(tamper.changeSilently("b", null, new Random(1))).isNull();
   }
 
   @Test

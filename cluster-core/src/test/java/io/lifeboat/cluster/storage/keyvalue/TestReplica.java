@@ -28,6 +28,8 @@ public final class TestReplica {
 
   /** An entry was found changed. */
   public TestReplica damaged() {
+    state.put("k", "right", 0);
+    state.changeSilently("k", new Versioned("wrong", 0, 1));
     probe.reportCorruption(new ChangedEntry("k", 1, 2));
     return this;
   }

@@ -35,7 +35,8 @@ public enum ReportFormat implements OutputFormat {
 
   /** Creates the report, with this separator if it is CSV. */
   public String write(RunReport report, Messages language, CsvSeparator separator) {
-    Messages messages = language.forEngine(report.last().run().engine());
+    Messages messages =
+        language.forEngine(report.last().run().engine()).forSystem(report.last().system());
     return switch (this) {
       case HTML -> HtmlReport.of(report, messages);
       case JSON -> JsonReport.of(report, messages);

@@ -240,8 +240,8 @@ record ReportFormatter(Messages messages) {
     String next =
         failover.leader() == null
             ? get(ReportMsg.NOBODY)
-            : failover.leader() + " (" + failover.term() + ")";
-    return failover.lost() + " (" + failover.lostTerm() + ") → " + next;
+            : messages.nameOf(failover.leader()) + " (" + failover.term() + ")";
+    return messages.nameOf(failover.lost()) + " (" + failover.lostTerm() + ") → " + next;
   }
 
   static Text points(int points, int of) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Set;
@@ -40,8 +41,11 @@ public record AlarmContext(
     OVER
   }
 
-  /** The protocol's timers, which scale the delays and thresholds of alarms. */
-  public record Timing(int electionTimeoutMs, int heartbeatMs) {}
+  /**
+   * The protocol's timers and the distances between sites, which scale the delays and thresholds of
+   * alarms.
+   */
+  public record Timing(int electionTimeoutMs, int heartbeatMs, SystemDescription system) {}
 
   /**
    * Who leads, and whether clients are served.

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The health of links, based on message loss and response times in the last four seconds. Only
@@ -94,7 +95,7 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
             (known == null ? window(link) : known)
                 .next(
                     Math.max(at - WINDOW_MICROS, validFrom),
-                    new Period(at, sent, counted.lost(), counted.rttMicros())));
+                    new Period(at, sent, counted.lost(), beyondDistance(counted, after))));
       }
     }
     for (Link link : periods.links()) {
@@ -107,6 +108,14 @@ record LinkHealth(Map<Link, Long> wholeSince, LinkMap<LinkWindow> periods, Set<L
       }
     }
     return new LinkHealth(wholeSince, windows.build(), bad).evaluate(after, validSince);
+  }
+
+  /** The normal round trip between two sites is no delay. */
+  private static @Nullable Long beyondDistance(LinkTraffic counted, AlarmContext context) {
+    Long micros = counted.rttMicros();
+    long normal =
+        context.timing().system().roundTripMs(counted.from(), counted.to()) * MICROS_PER_MS;
+    return micros == null ? null : (Long) Math.max(0, micros - normal);
   }
 
   private LinkWindow window(Link link) {

@@ -22,6 +22,7 @@ import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
+import io.lifeboat.console.application.state.narration.SiteFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.text.DetectionMsg;
@@ -29,6 +30,7 @@ import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
 import java.util.Objects;
@@ -103,6 +105,9 @@ public record Headline(
     if (clients != null && situation.key() == HeadlineMsg.NORMAL) {
       return List.of(clients);
     }
+    if (clients != null && situation.key() instanceof SiteMsg && !abnormal) {
+      return List.of(sentence(), situation);
+    }
     Text effect =
         clients == null
                 || clients.key() == HeadlineMsg.CLIENTS_SERVED
@@ -163,7 +168,26 @@ public record Headline(
         .filter(_ -> isDown)
         .map(now::withReason)
         .orElse(now)
+        .withSiteNews(state)
         .withClients(state);
+  }
+
+  /** The loss of a site says more than that of its last node. */
+  private Headline withSiteNews(ConsoleState state) {
+    return SiteFormatter.news(state.system())
+        .filter(_ -> suspect == null)
+        .map(news ->
+            new Headline(
+                reason != null || !state.service().leaderReady()
+                    ? Wording.joinSentences(news, situation)
+                    : news,
+                atMicros == null ? (Long) state.nowMicros() : atMicros,
+                true,
+                null,
+                news,
+                clients,
+                reason))
+        .orElse(this);
   }
 
   /** In an outage, neither news nor another problem takes the place of its reason. */
@@ -301,7 +325,11 @@ public record Headline(
         state.service().leader() == null
             || ServiceHeadline.isUnserved(state)
             || WriteRefusal.of(state).isPresent();
-    return new Headline(ServiceHeadline.describeLeader(state), null, abnormal, null);
+    Text situation =
+        abnormal || !state.system().hasSites()
+            ? ServiceHeadline.describeLeader(state)
+            : SiteFormatter.verdict(state.sites());
+    return new Headline(situation, null, abnormal, null);
   }
 
   // Damage

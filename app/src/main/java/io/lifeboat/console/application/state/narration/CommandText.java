@@ -26,6 +26,7 @@ import io.lifeboat.console.application.text.Capitalised;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,6 +81,10 @@ public record CommandText(Text name, Text request) {
           of(kind, arguments(c).toArray()).withPriority(c.priority());
       case OperatorCommand.ClientRead c ->
           of(kind, arguments(c).toArray()).withPriority(c.priority());
+      case OperatorCommand.AddNode(NodeId node, String site) when site != null ->
+          of(kind, Text.of(SiteMsg.IN_SITE, node, site));
+      case OperatorCommand.ReplaceNode(NodeId node, NodeId with, String site) when site != null ->
+          of(kind, node, Text.of(SiteMsg.IN_SITE, with, site));
       case NemesisCommand.DisturbLinks c -> of(c, LinkNames.faultName(c.links(), c.effect()));
       case NemesisCommand.HoldMessages c ->
           of(c, Text.of(CommandMsg.ACTION_HOLD, LinkNames.of(c.links())));

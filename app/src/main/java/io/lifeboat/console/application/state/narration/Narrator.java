@@ -75,6 +75,7 @@ public final class Narrator {
       case Fact.HostClock f -> DeploymentEvents.describeHostChange(context, f);
       case Fact.ConnectionRefused f -> DeploymentEvents.describeRefusal(f);
       case Fact.Level _,
+          Fact.SystemChanged _,
           Fact.ElectionTimer _,
           Fact.OutputSampled _,
           Fact.SnapshotsChecked _,

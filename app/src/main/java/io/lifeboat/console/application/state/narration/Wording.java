@@ -13,6 +13,7 @@ import io.lifeboat.console.application.state.SafetyState.Property;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.KeysByName;
+import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
@@ -107,5 +108,14 @@ public final class Wording {
           case RECORDING -> ReplayMsg.CANNOT_COMMAND;
           case NOT_ALLOWED -> DeploymentMsg.NOT_ALLOWED;
         });
+  }
+
+  /** The nodes in order, without "and" before the last. */
+  public static Object inRow(Collection<NodeId> nodes, MessageKey joint) {
+    return nodes.stream()
+        .sorted()
+        .map(Object.class::cast)
+        .reduce((said, next) -> Text.of(joint, said, next))
+        .orElse("");
   }
 }

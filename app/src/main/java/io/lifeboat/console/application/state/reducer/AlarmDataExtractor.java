@@ -60,7 +60,7 @@ final class AlarmDataExtractor {
               state.run().isStarting() ? AlarmContext.Phase.STARTING : AlarmContext.Phase.RUNNING;
           case STOPPED -> AlarmContext.Phase.OVER;
         },
-        new AlarmContext.Timing(state.electionTimeoutMs(), state.heartbeatMs()),
+        new AlarmContext.Timing(state.electionTimeoutMs(), state.heartbeatMs(), state.system()),
         rests
             ? new AlarmContext.Service(true, service.leader(), null, null)
             : new AlarmContext.Service(

@@ -170,7 +170,10 @@ record FactRouter(StateBuilder builder) {
           builder.detection = DetectionReducer.onBackupsListed(builder.detection, f);
       case Fact.BackupsCounted f ->
           builder.detection = DetectionReducer.onBackupsCounted(builder.detection, f);
-      case Fact.BackupRestored _, Fact.HistoryResumed _, Fact.SnapshotsChecked _ -> {}
+      case Fact.BackupRestored _,
+          Fact.SystemChanged _,
+          Fact.HistoryResumed _,
+          Fact.SnapshotsChecked _ -> {}
       case Fact.CommandRequested f -> onCommandRequested(f);
       case Fact.CommandCompleted f ->
           builder.commands =

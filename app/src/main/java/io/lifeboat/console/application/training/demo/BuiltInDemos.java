@@ -13,6 +13,7 @@ public final class BuiltInDemos {
           "a-leader-dies",
           "step-by-step",
           "a-network-breaks",
+          "two-sites-are-not-enough",
           "doing-less-on-purpose",
           "retry-storm",
           "paxos");

@@ -253,7 +253,8 @@ final class DemoActions implements StepRunner.Script {
             state.flushOnCommit(),
             seed,
             EngineKind.ATOMIX,
-            false));
+            false,
+            state.system()));
     for (ObservedNode node : state.nodes()) {
       switch (node.status()) {
         case RUNNING -> feed(executor, new Fact.NodeStarted(node.node(), 0, 0));

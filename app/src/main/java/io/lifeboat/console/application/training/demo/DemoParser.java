@@ -8,6 +8,7 @@ import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
@@ -24,6 +25,7 @@ import io.lifeboat.console.application.training.demo.Demo.Condition;
 import io.lifeboat.console.application.training.demo.Demo.Part;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +98,7 @@ public final class DemoParser {
           MINUTES,
           ClusterFields.ALGORITHM,
           ClusterFields.NODES,
+          ClusterFields.SYSTEM,
           PARTS);
 
   private DemoParser() {}
@@ -108,7 +111,10 @@ public final class DemoParser {
   /** Reads as much as possible. After a mistake, the result must not be shown. */
   public static Demo read(Located document, Mistakes mistakes) {
     ObjectReader file = ObjectReader.of(document, SHAPE, mistakes);
-    int nodes = (int) file.wholeNumber(ClusterFields.NODES);
+    SystemDescription system = ClusterFields.system(file);
+    int nodes = ClusterFields.nodes(file, system);
+    Supplier<StepKinds.Context> contexts =
+        () -> StepKinds.Context.byHand(nodes, HOUR_MS, WorkloadSettings.DEFAULT).in(system);
     Algorithm algorithm = file.word(ClusterFields.ALGORITHM);
     List<ObjectReader> written =
         file.list(PARTS).stream().map(part -> ObjectReader.of(part, PART, mistakes)).toList();
@@ -118,7 +124,7 @@ public final class DemoParser {
         .forEach(part ->
             part.report(part.place(LESSON), FileError.TOO_MANY_LESSONS.of(TalkLesson.MAX_COUNT)));
     List<Part> parts =
-        written.stream().map(part -> readPart(part, nodes, !teaching.isEmpty())).toList();
+        written.stream().map(part -> readPart(part, contexts, !teaching.isEmpty())).toList();
     return new Demo(
         file.has(ID) ? file.text(ID) : mistakes.file(),
         BilingualText.read(file, TITLE),
@@ -127,6 +133,10 @@ public final class DemoParser {
         seed ->
             ClusterConfig.defaults(seed)
                 .withSize(nodes)
+                .withSystem(system)
+                .withTimeouts(
+                    ClusterConfig.electionTimeoutMsFor(system),
+                    ClusterConfig.heartbeatMsFor(system))
                 .withAlgorithm(algorithm)
                 .withTolerance(ToleranceLevel.MEDIUM)
                 .withPolicy(
@@ -135,18 +145,20 @@ public final class DemoParser {
         TalkPosition.TITLE);
   }
 
-  private static Demo.@Nullable Chapter readChapter(ObjectReader part, int nodes) {
+  private static Demo.@Nullable Chapter readChapter(
+      ObjectReader part, Supplier<StepKinds.Context> contexts) {
     // A setup without a chapter is reported as a missing field.
     if (!part.has(CHAPTER) && !part.has(SETUP)) {
       return null;
     }
     return new Demo.Chapter(
         BilingualText.read(part, Property.of(CHAPTER.name(), CHAPTER.shape())),
-        part.has(SETUP) ? readSteps(part, SETUP, nodes) : null);
+        part.has(SETUP) ? readSteps(part, SETUP, contexts) : null);
   }
 
-  private static List<Step> readSteps(ObjectReader part, Property<Shape.ListOf> field, int nodes) {
-    StepKinds.Context context = StepKinds.Context.byHand(nodes, HOUR_MS, WorkloadSettings.DEFAULT);
+  private static List<Step> readSteps(
+      ObjectReader part, Property<Shape.ListOf> field, Supplier<StepKinds.Context> contexts) {
+    StepKinds.Context context = contexts.get();
     List<Step> steps = new ArrayList<>();
     for (Located value : part.list(field)) {
       if (isRevert(value)) {
@@ -166,8 +178,9 @@ public final class DemoParser {
         && KeywordMatcher.normalize(word.text()).equals(REVERT);
   }
 
-  private static Part readPart(ObjectReader part, int nodes, boolean hasLessons) {
-    List<Step> steps = readSteps(part, STEPS, nodes);
+  private static Part readPart(
+      ObjectReader part, Supplier<StepKinds.Context> contexts, boolean hasLessons) {
+    List<Step> steps = readSteps(part, STEPS, contexts);
     BilingualText say = BilingualText.read(part, SAY);
     PLACEHOLDER
         .matcher(say.english() + " " + say.chinese())
@@ -192,7 +205,7 @@ public final class DemoParser {
             part.has(AGAIN) ? part.word(AGAIN) : null,
             false,
             part.has(NOTES) ? BilingualText.read(part, NOTES) : null,
-            readChapter(part, nodes),
+            readChapter(part, contexts),
             part.has(FIGURE) ? part.word(FIGURE) : implied,
             part.has(LESSON) ? BilingualText.read(part, LESSON) : null),
         part.place());

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.model.Failover;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.reducer.RecentFacts;
@@ -101,14 +102,14 @@ public final class DemoPresenter {
     return run.part()
         .say()
         .in(language)
-        .replace(Demo.LEADER, name(latest.service().leader()))
-        .replace(Demo.LOST, name(last == null ? null : last.lost()))
-        .replace(Demo.DAMAGED, name(damage == null ? null : damage.damage().node()))
+        .replace(Demo.LEADER, name(latest.service().leader(), latest))
+        .replace(Demo.LOST, name(last == null ? null : last.lost(), latest))
+        .replace(Demo.DAMAGED, name(damage == null ? null : damage.damage().node(), latest))
         .replace(Demo.TERM, String.valueOf(latest.service().term()));
   }
 
-  private static String name(@Nullable Object node) {
-    return node == null ? NOT_KNOWN : node.toString();
+  private static String name(@Nullable NodeId node, ConsoleState state) {
+    return node == null ? NOT_KNOWN : state.system().nameOf(node);
   }
 
   /** What was measured on this cluster. */

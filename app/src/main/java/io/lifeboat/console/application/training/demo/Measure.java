@@ -6,6 +6,7 @@ import io.lifeboat.console.application.state.DamageProgress;
 import io.lifeboat.console.application.state.RecentService;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.headline.WriteCount;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,8 @@ public enum Measure {
   /** How many voters can work together. */
   NODES,
   TERM,
+  /** What the distances between sites let a write take, in microseconds. */
+  WRITE,
   /** How many acknowledged writes are lost. */
   LOST;
 
@@ -48,6 +51,11 @@ public enum Measure {
                       .counts()
                       .notServed());
           case NODES -> Integer.valueOf(state.service().available());
+          case WRITE ->
+              Optional.ofNullable(state.service().leader())
+                  .flatMap(state.cluster().sites()::writeTime)
+                  .map(time -> 1_000L * time.ms(state.run().engine(), state.workload()))
+                  .orElse(null);
           case TERM -> Long.valueOf(state.service().term());
           case LOST -> WriteCount.of(state).map(WriteCount::lost).orElse(null);
         };

@@ -61,6 +61,7 @@ public final class StepText {
   private static Object describe(Target.Selector selector) {
     return switch (selector) {
       case Target.Named(NodeId node) -> Wording.of(node);
+      case Target.InSite site -> site.site();
       case Target.ByRole role ->
           switch (role) {
             case LEADER -> SpeakerMsg.ROLE_LEADER;

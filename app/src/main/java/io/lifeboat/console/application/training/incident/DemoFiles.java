@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.incident;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.JsonText;
 import io.lifeboat.cluster.scenario.Located;
+import io.lifeboat.cluster.scenario.SystemFiles;
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.IncidentMsg;
 import io.lifeboat.console.application.text.Phrases;
@@ -30,7 +31,9 @@ public final class DemoFiles {
 
   private static Demo load(Path path) throws IOException, BadScenarioException {
     try (InputStream in = Files.newInputStream(path)) {
-      return parse(path.toString(), JsonText.read(path.toString(), in, DemoParser.MAX_KIB));
+      return parse(
+          path.toString(),
+          SystemFiles.inline(path, JsonText.read(path.toString(), in, DemoParser.MAX_KIB)));
     }
   }
 

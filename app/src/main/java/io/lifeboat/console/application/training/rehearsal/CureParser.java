@@ -40,6 +40,8 @@ public final class CureParser {
   private static final Property<Shape.Name> TASK = Property.of("task", new Shape.Name()).optional();
   private static final Property<Shape.Words<MalfunctionKind>> MALFUNCTION =
       Property.constant("malfunction", MalfunctionKind.class).optional();
+  private static final Property<Shape.Flag> UNLESS_REPAIRED =
+      Property.flag("unlessRepaired", false);
   private static final Shape.Tagged STEP = StepKinds.TIMED.map("cure-step", CureParser::asCureStep);
 
   public static final Property<Shape.ListOf> CURE =
@@ -53,11 +55,7 @@ public final class CureParser {
   private CureParser(Drill drill, ObjectReader document) {
     this.drill = drill;
     this.mistakes = document.mistakes();
-    context =
-        new StepKinds.Context(
-            drill.initialCluster().nodes(),
-            DrillParser.MAX_TIME_MS,
-            drill.initialCluster().workload());
+    context = drill.initialCluster().stepContext(DrillParser.MAX_TIME_MS);
     IntStream.rangeClosed(1, drill.initialCluster().nodes())
         .mapToObj(NodeId::of)
         .forEach(nodes::add);
@@ -67,7 +65,8 @@ public final class CureParser {
 
   private static Shape.Obj asCureStep(Shape.Obj step) {
     List<Property<?>> fields = step.properties().stream().map(CureParser::orFaulty).toList();
-    return new Shape.Obj(step.what(), fields, null).with(List.of(TASK, MALFUNCTION));
+    return new Shape.Obj(step.what(), fields, null)
+        .with(List.of(TASK, MALFUNCTION, UNLESS_REPAIRED));
   }
 
   private static Property<?> orFaulty(Property<?> field) {
@@ -153,7 +152,8 @@ public final class CureParser {
             ? (Long) fields.wholeNumberUpTo(StepKinds.AT, drill.limits().timeMs())
             : null,
         fields.has(TASK) && !tasks.isEmpty() ? fields.word(TASK, tasks) : null,
-        fields.has(MALFUNCTION) ? readKind(fields) : null);
+        fields.has(MALFUNCTION) ? readKind(fields) : null,
+        fields.yesOrNo(UNLESS_REPAIRED));
   }
 
   private Map<NodeId, Step> readForFaulty(ObjectReader fields) {

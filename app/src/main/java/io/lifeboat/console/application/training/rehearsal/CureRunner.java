@@ -64,6 +64,9 @@ public final class CureRunner implements FactListener {
             .filter(step ->
                 step.malfunction() == null
                     || drawn.stream().map(Malfunction::kind).anyMatch(step::isFor))
+            .filter(step ->
+                !step.unlessRepaired()
+                    || drawn.stream().anyMatch(each -> each.repairedAfterMs() == 0))
             .toList();
     runner = new StepRunner(steps.size(), new CureScript());
   }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param atMs the earliest time on the drill's clock
  * @param task the task that must have been given
  * @param malfunction the kind that it is for; null for all
+ * @param unlessRepaired whether it is left out when another team repairs the drawn malfunctions
  */
 public record CureStep(
     int number,
@@ -25,7 +26,8 @@ public record CureStep(
     Map<NodeId, Step> onFaulty,
     @Nullable Long atMs,
     @Nullable String task,
-    @Nullable MalfunctionKind malfunction) {
+    @Nullable MalfunctionKind malfunction,
+    boolean unlessRepaired) {
   public CureStep {
     onFaulty = ImmutableMap.copyOf(onFaulty);
   }

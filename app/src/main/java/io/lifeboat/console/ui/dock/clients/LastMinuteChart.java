@@ -127,7 +127,7 @@ final class LastMinuteChart extends ChartCanvas {
       double width = Math.max(1, axis.x(leader.toMicros()) - from - 1);
       g.setFill(leader.leadsNow() ? palette.leader() : palette.leader().deriveColor(0, 1, 1, 0.3));
       g.fillRoundRect(from, lane.getMinY(), width, lane.getHeight(), GAP, GAP);
-      String name = leader.node().toString();
+      String name = i18n.nameOf(leader.node());
       if (Fonts.width(name, bold) + 2 * GAP <= width) {
         Canvases.setTextStyle(
             g,

@@ -110,7 +110,7 @@ final class LinkMatrixView extends GridPane {
 
   private Label createHeader(NodeId endpoint, boolean sender) {
     Label head =
-        new Label(endpoint.isClient() ? i18n.text(UiMsg.CLIENT_MARK) : endpoint.toString());
+        new Label(endpoint.isClient() ? i18n.text(UiMsg.CLIENT_MARK) : i18n.nameOf(endpoint));
     head.setId((sender ? "matrix-from-" : "matrix-to-") + endpoint);
     head.getStyleClass().addAll("matrix-head", sender ? "row" : "column");
     head.setMaxWidth(Double.MAX_VALUE);

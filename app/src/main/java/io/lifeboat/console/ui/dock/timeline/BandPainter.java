@@ -213,7 +213,7 @@ final class BandPainter {
             value.ready() ? Symbol.LEADER : Symbol.ELECTED,
             box,
             List.of(
-                i18n.text(TimelineMsg.BAND_WITH_TERM, leader, value.term()), leader.toString())));
+                i18n.text(TimelineMsg.BAND_WITH_TERM, leader, value.term()), i18n.nameOf(leader))));
   }
 
   private Optional<Band> clientsBand(Box box, Interval<ClientAvailability> interval) {

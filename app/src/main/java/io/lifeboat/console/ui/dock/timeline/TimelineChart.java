@@ -16,6 +16,7 @@ import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.TimelineMsg;
 import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.kit.theme.Fonts;
 import io.lifeboat.console.ui.kit.theme.Themes;
 import java.util.HashMap;
 import java.util.List;
@@ -250,7 +251,10 @@ public final class TimelineChart extends Region {
     double barWidth = scroll.isVisible() ? scroll.prefWidth(-1) : 0;
     double barLeft = legendLeft - px * 0.6 - barWidth;
     scroll.resizeRelocate(barLeft, 0, barWidth, rows.height());
-    frame = new Frame(Math.ceil(px * GUTTER), barLeft - 2, rows.height(), px);
+    double names = Fonts.widest(state.system().nodeNames().values().stream(), Fonts.bold(px));
+    frame =
+        new Frame(
+            Math.ceil(Math.max(px * GUTTER, names + 1.6 * px)), barLeft - 2, rows.height(), px);
     canvas.getGraphicsContext2D().clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
     if (frame.right() - frame.gutter() < 60) {
       return 0;

@@ -12,6 +12,7 @@ import io.lifeboat.console.ui.kit.i18n.TimelineMsg;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.paint.Color;
@@ -124,7 +125,7 @@ final class TimelinePainter {
       case FAULTS -> row.subRow() == 0 ? i18n.text(TimelineMsg.LANE_FAULTS) : "";
       case LEADERSHIP -> i18n.text(TimelineMsg.LANE_LEADER);
       case CLIENTS -> i18n.text(TimelineMsg.LANE_CLIENTS);
-      case NODE -> String.valueOf(row.node());
+      case NODE -> i18n.nameOf(Objects.requireNonNull(row.node()));
     };
   }
 

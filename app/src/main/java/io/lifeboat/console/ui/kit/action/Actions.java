@@ -42,8 +42,10 @@ import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.Site;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.command.ClientPlacement;
 import io.lifeboat.console.application.command.CommandService;
@@ -128,7 +130,7 @@ public final class Actions {
         item("candidate", new ForceElection(node)),
         item(
             "replace",
-            new ReplaceNode(node, NodeIdAllocator.nextFreeId(latest.get()).orElse(node))),
+            new ReplaceNode(node, NodeIdAllocator.successorOf(node, latest.get()).orElse(node))),
         item("remove", new RemoveNode(node)));
   }
 
@@ -139,7 +141,7 @@ public final class Actions {
       all.add(item(kebabCase(damage), new DamageFiles(node, damage, 0, 1, false)));
     }
     all.add(fault(NemesisCommand.WipeDisk.class, node));
-    all.add(item("change-state", ChangeState.ofPrice(node, false)));
+    all.add(item("change-state", ChangeState.ofSample(latest.get().system(), node, false)));
     all.add(fault(NemesisCommand.ApplyWrongly.class, node));
     return List.copyOf(all);
   }
@@ -183,6 +185,7 @@ public final class Actions {
         all.add(item(kind.word(), kind.createUsual(durationMs)));
       }
     }
+    all.addAll(forSites(durationMs));
     all.add(item("compare", new CompareReplicas()));
     all.add(item("back-up", new BackUp()));
     all.add(restoreLatest());
@@ -369,5 +372,24 @@ public final class Actions {
   public ActionItem fault(Class<? extends Command> record, NodeId node) {
     CommandType kind = CommandType.of(record);
     return item(kind.word(), kind.createUsual(node, 0));
+  }
+
+  private List<ActionItem> forSites(long durationMs) {
+    SystemDescription system = latest.get().system();
+    return system.hasSites()
+        ? system.sites().stream().flatMap(site -> forSite(site, durationMs).stream()).toList()
+        : List.of();
+  }
+
+  /** The faults of a site come first. */
+  public List<ActionItem> forSite(Site site, long durationMs) {
+    String name = site.name();
+    List<ActionItem> all = new ArrayList<>();
+    all.add(item("lose-" + site.word(), new NemesisCommand.LoseSite(name, durationMs)));
+    all.add(item("cut-" + site.word(), new NemesisCommand.CutSite(name, durationMs)));
+    all.add(item("fence-" + site.word(), new OperatorCommand.FenceSite(name)));
+    NodeIdAllocator.nextFreeId(latest.get(), site)
+        .ifPresent(node -> all.add(item("add-" + site.word(), new AddNode(node, name))));
+    return all;
   }
 }

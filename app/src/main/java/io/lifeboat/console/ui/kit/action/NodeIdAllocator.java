@@ -2,7 +2,9 @@ package io.lifeboat.console.ui.kit.action;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.Site;
 import io.lifeboat.console.application.state.ConsoleState;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -22,5 +24,24 @@ public final class NodeIdAllocator {
                 .filter(node -> node.status() == NodeStatus.REMOVED)
                 .map(node -> node.node())
                 .findFirst());
+  }
+
+  /** For a new member in this site: a node that belongs there, or else one that belongs nowhere. */
+  public static Optional<NodeId> nextFreeId(ConsoleState state, Site site) {
+    List<NodeId> free =
+        NodeId.ALL.stream().filter(node -> !state.cluster().presentNodes().contains(node)).toList();
+    return state.system().nodesIn(site, free).stream()
+        .findFirst()
+        .or(() -> free.stream().filter(node -> state.system().siteOf(node).isEmpty()).findFirst())
+        .or(() -> nextFreeId(state));
+  }
+
+  /** For the member that replaces this one in its site. */
+  public static Optional<NodeId> successorOf(NodeId node, ConsoleState state) {
+    return state
+        .system()
+        .siteOf(node)
+        .flatMap(site -> nextFreeId(state, site))
+        .or(() -> nextFreeId(state));
   }
 }

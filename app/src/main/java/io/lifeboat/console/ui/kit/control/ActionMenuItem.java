@@ -5,12 +5,15 @@ import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import javafx.scene.control.CustomMenuItem;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** An action in a menu, above what it would do or why it cannot be done. */
 public final class ActionMenuItem extends CustomMenuItem {
+  private final Label line;
+
   public ActionMenuItem(String id, ActionItem item, Actions actions, I18n i18n) {
-    Label line = Labels.line(i18n.text(item.statusText()), "menu-line");
+    line = Labels.line(i18n.text(item.statusText()), "menu-line");
     line.setWrapText(true);
     line.setMaxWidth(420);
     line.setTooltip(Tooltips.of(line.getText()));
@@ -18,5 +21,13 @@ public final class ActionMenuItem extends CustomMenuItem {
     setId(id);
     setDisable(!item.isPossible());
     setOnAction(_ -> actions.submit(item.command()));
+  }
+
+  /** For a short menu, which has room for the whole sentence. */
+  public ActionMenuItem inFull() {
+    line.setPrefWidth(line.getMaxWidth());
+    line.setMinHeight(Region.USE_PREF_SIZE);
+    ((VBox) getContent()).setPrefWidth(line.getMaxWidth());
+    return this;
   }
 }

@@ -1,5 +1,7 @@
 package io.lifeboat.console.ui.kit.control;
 
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.application.text.Columns;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleDoubleProperty;
@@ -12,6 +14,8 @@ import javafx.scene.control.Skin;
 
 /** The mark of a node: its name in a shape that shows role and state. */
 public final class RoleMark extends Control {
+  private static final int MAX_NAME_COLUMNS = 6;
+
   private final ObjectProperty<Mark> mark =
       new SimpleObjectProperty<>(this, "mark", Mark.NOT_KNOWN);
   private final DoubleProperty diameter = new SimpleDoubleProperty(this, "diameter");
@@ -31,6 +35,16 @@ public final class RoleMark extends Control {
     setMouseTransparent(true);
   }
 
+  /** Whether a name is short enough to be read inside a mark. */
+  public static boolean hasRoomFor(String name) {
+    return Columns.width(name) <= MAX_NAME_COLUMNS;
+  }
+
+  /** Shows the node's name, or its number if the name is too long. */
+  public void showNode(NodeId node, String ownName) {
+    name.set(hasRoomFor(ownName) ? ownName : String.valueOf(node.number()));
+  }
+
   public ObjectProperty<Mark> markProperty() {
     return mark;
   }
@@ -41,7 +55,7 @@ public final class RoleMark extends Control {
     }
   }
 
-  public StringProperty nameProperty() {
+  StringProperty nameProperty() {
     return name;
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.kit.control;
 
+import io.lifeboat.console.application.text.Columns;
 import javafx.scene.Group;
 import javafx.scene.control.SkinBase;
 import javafx.scene.shape.Circle;
@@ -22,6 +23,7 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
   private static final double R = 30;
   private static final String CROWN = "M-11 -11 L-13 -23 L-6 -17 L0 -26 L6 -17 L13 -23 L11 -11 Z";
   private static final String CRACK = "M0 -28 L-7 -17 L6 -7 L-6 6 L6 17 L0 28";
+  private static final double NAME_WIDTH = 43;
   private static final double BADGE_X = 24;
   private static final double BADGE_Y = -24;
 
@@ -70,7 +72,13 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
       crown.setContent(CROWN);
       add(crown, "crown");
     }
-    drawText(getSkinnable().nameProperty().get(), 0, leads ? 5 : 0, "name");
+    Text name = drawText(getSkinnable().nameProperty().get(), 0, leads ? 5 : 0, "name");
+    name.layoutBoundsProperty()
+        .subscribe(bounds -> {
+          double factor = Math.min(1, NAME_WIDTH / Math.max(1, bounds.getWidth()));
+          name.setScaleX(factor);
+          name.setScaleY(factor);
+        });
     drawVotes(mark);
     drawBadge(mark.badge());
   }
@@ -85,7 +93,7 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
         if (shape != Mark.Shape.STOPPED) {
           add(new Line(-R * 0.9, -R * 0.9, R * 0.9, R * 0.9), "stroke");
         }
-        add(new Ellipse(15, 11), "name-ground");
+        drawNameGround();
       }
       case FROZEN -> {
         add(new Circle(R - 2), "body");
@@ -106,7 +114,13 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
       half.getTransforms().addAll(new Translate(side * 4, 0), new Rotate(side * 13, 0, R));
       add(half, "body");
     }
-    add(new Ellipse(15, 11), "name-ground");
+    drawNameGround();
+  }
+
+  /** Keeps lines that cross the mark away from the name. */
+  private void drawNameGround() {
+    boolean isLong = Columns.width(getSkinnable().nameProperty().get()) > 2;
+    add(new Ellipse(isLong ? NAME_WIDTH / 2 + 2 : 15, 11), "name-ground");
   }
 
   private void drawVotes(Mark mark) {
@@ -145,7 +159,7 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
     drawText(sign, x, BADGE_Y + 2, "sign", tone);
   }
 
-  private void drawText(String message, double x, double y, String... styleClasses) {
+  private Text drawText(String message, double x, double y, String... styleClasses) {
     Text text = new Text(message);
     text.getStyleClass().addAll(styleClasses);
     text.setBoundsType(TextBoundsType.VISUAL);
@@ -156,6 +170,7 @@ final class RoleMarkSkin extends SkinBase<RoleMark> {
           text.setLayoutX(x - bounds.getCenterX());
           text.setLayoutY(y - bounds.getCenterY());
         });
+    return text;
   }
 
   private void add(Shape shape, String... styleClasses) {

@@ -4,6 +4,8 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ElectionsState;
 import io.lifeboat.console.application.state.VoteRound;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.i18n.LogMsg;
 import java.util.ArrayList;
@@ -12,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Describes one round of voting: the request, the answers and the result. */
 public final class VoteTally {
@@ -80,9 +81,7 @@ public final class VoteTally {
 
   private static void add(List<Text> answers, LogMsg key, Collection<NodeId> nodes) {
     if (!nodes.isEmpty()) {
-      answers.add(
-          Text.of(
-              key, nodes.stream().sorted().map(NodeId::toString).collect(Collectors.joining(" "))));
+      answers.add(Text.of(key, Wording.inRow(nodes, SiteMsg.SPACED)));
     }
   }
 

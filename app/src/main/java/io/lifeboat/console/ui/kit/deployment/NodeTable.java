@@ -73,7 +73,7 @@ public final class NodeTable extends GridPane {
   }
 
   private Labeled name(NodeId node) {
-    Hyperlink link = new Hyperlink(node.value());
+    Hyperlink link = new Hyperlink(i18n.nameOf(node));
     link.setOnAction(e -> display.selectedProperty().set(node));
     link.disableProperty().bind(display.selectedProperty().isEqualTo(node));
     link.getStyleClass().add("node-link");

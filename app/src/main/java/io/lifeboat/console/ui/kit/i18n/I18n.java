@@ -1,6 +1,8 @@
 package io.lifeboat.console.ui.kit.i18n;
 
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Messages;
@@ -23,7 +25,10 @@ public final class I18n {
   private final ObjectProperty<Language> language;
   private final Map<Language, Messages> messages = new EnumMap<>(Language.class);
 
-  private final ObjectProperty<EngineKind> engine = new SimpleObjectProperty<>(EngineKind.ATOMIX);
+  private final ObjectProperty<Terminology> terminology =
+      new SimpleObjectProperty<>(new Terminology(EngineKind.ATOMIX, SystemDescription.NONE));
+
+  private record Terminology(EngineKind engine, SystemDescription system) {}
 
   public I18n(Language language) {
     this(new SimpleObjectProperty<>(language));
@@ -45,12 +50,17 @@ public final class I18n {
     return new I18n(language);
   }
 
-  /** Switches to this engine's terminology. */
-  public void useTerminology(EngineKind shown) {
-    if (shown != engine.get()) {
-      messages.replaceAll((each, texts) -> texts.forEngine(shown));
-      engine.set(shown);
+  /** Switches to this engine's terminology, and to this system's names. */
+  public void useTerminology(EngineKind engine, SystemDescription system) {
+    Terminology next = new Terminology(engine, system);
+    if (!next.equals(terminology.get())) {
+      messages.replaceAll((each, texts) -> texts.forEngine(engine).forSystem(system));
+      terminology.set(next);
     }
+  }
+
+  public String nameOf(NodeId node) {
+    return messages().nameOf(node);
   }
 
   public Language language() {
@@ -91,7 +101,7 @@ public final class I18n {
   }
 
   public StringBinding bind(Text text) {
-    return Bindings.createStringBinding(() -> text(text), language, engine);
+    return Bindings.createStringBinding(() -> text(text), language, terminology);
   }
 
   /** Formats a date and time in the local time zone. */

@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.kit.theme;
 import java.net.URL;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javafx.scene.text.Font;
 import javafx.scene.text.FontWeight;
 import javafx.scene.text.Text;
@@ -64,5 +65,10 @@ public final class Fonts {
       fitting += part;
     }
     return fitting;
+  }
+
+  /** The width of the longest of these texts; 0 without any. */
+  public static double widest(Stream<String> texts, Font font) {
+    return texts.mapToDouble(text -> width(text, font)).max().orElse(0);
   }
 }

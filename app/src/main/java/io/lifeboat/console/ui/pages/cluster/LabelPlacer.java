@@ -73,6 +73,12 @@ final class LabelPlacer {
         node, Math.PI / 2, new Dimension2D(reach, reach), List.of(size), _ -> true);
   }
 
+  /** Like {@link #reserveBelow}, but it prefers the place above. */
+  Optional<Bounds> reserveAbove(NodeId node, double reach, Dimension2D size) {
+    return reserveAround(
+        node, -Math.PI / 2, new Dimension2D(reach, reach), List.of(size), _ -> true);
+  }
+
   /**
    * Reserves a place for a node's votes on its side. They prefer the middle of the ring, except in
    * a partition, where a small side has room only outside its links.

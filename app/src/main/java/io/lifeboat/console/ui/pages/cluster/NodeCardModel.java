@@ -4,6 +4,7 @@ import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
+import io.lifeboat.cluster.model.Site;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DeploymentRows;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -63,6 +64,14 @@ record NodeCardModel(
       case DAMAGED -> notes.add(Text.of(PictureMsg.DAMAGED));
     }
     notes.addAll(notesOfSteps(state, node));
+    // The box of a site says what has happened to all its nodes.
+    if (state
+        .system()
+        .siteOf(node.node())
+        .filter(site -> !site.isUp() && site.status() != Site.Status.CUT)
+        .isPresent()) {
+      notes.clear();
+    }
     return new NodeCardModel(
         node.node(),
         sides.isCutOffFromQuorum(node.node()) ? mark.withoutQuorum() : mark,

@@ -41,6 +41,7 @@ final class NodeCardView extends Region {
   private final RoleMark mark;
   private final Circle halo = new Circle();
   private final Label note = Labels.plain("card-note");
+  private final Label name = Labels.plain("card-name");
   private final Label checksum = Labels.plain("card-checksum");
   private final Actions actions;
   private final ActionButton repair;
@@ -62,12 +63,13 @@ final class NodeCardView extends Region {
     // text change does not redraw the circles.
     mark.setCache(true);
     halo.setCache(true);
-    for (Label label : List.of(note, checksum)) {
+    for (Label label : List.of(name, note, checksum)) {
       label.setCache(true);
       label.setManaged(false);
       label.setVisible(false);
       label.setMouseTransparent(true);
     }
+    name.setId("name-" + node);
     note.setId("note-" + node);
     note.setWrapText(true);
     checksum.setId("ring-checksum-" + node);
@@ -91,7 +93,7 @@ final class NodeCardView extends Region {
 
   /** What the ring adds next to this card. */
   List<Node> labels() {
-    return List.of(checksum, note, repair);
+    return List.of(name, checksum, note, repair);
   }
 
   /**
@@ -115,6 +117,8 @@ final class NodeCardView extends Region {
     checksum.setText(digits);
     Labels.setTroubled(checksum, card.checksum().differs());
     mark.setMark(card.mark());
+    mark.showNode(node, i18n.nameOf(node));
+    name.setText(RoleMark.hasRoomFor(i18n.nameOf(node)) ? "" : i18n.nameOf(node));
     note.setText(text);
     note.pseudoClassStateChanged(DOWN, card.mark().shape().isDown());
     note.pseudoClassStateChanged(CAUSED, card.mark().badge() == Mark.Badge.UNNOTICED);
@@ -179,6 +183,25 @@ final class NodeCardView extends Region {
     halo.setCenterX(largest / 2);
     halo.setCenterY(largest / 2);
     halo.setRadius(d / 2 + follower * HALO);
+  }
+
+  /** It is 0 if the mark has room for the name. */
+  double nameWidth() {
+    name.applyCss();
+    return name.getText().isEmpty() ? 0 : Math.ceil(name.prefWidth(-1));
+  }
+
+  void placeName(LabelPlacer placer, Point2D lag, double follower) {
+    Optional<Bounds> found =
+        name.getText().isEmpty()
+            ? Optional.empty()
+            : placer.reserveAbove(
+                node,
+                diameter(follower) / 2 + 2,
+                new Dimension2D(
+                    Math.ceil(name.prefWidth(-1)), Math.ceil(1.4 * name.getFont().getSize())));
+    name.setVisible(found.isPresent());
+    found.ifPresent(box -> move(name, box, placer.cornerAfterShift(box, lag)));
   }
 
   /** The place stays reserved without digits, so that no other label jumps when they pause. */

@@ -24,15 +24,20 @@ final class ParticleLayer extends Canvas {
     double top = layout.clientY();
     double bottom = layout.clientY();
     for (RingLayout.Position place : layout.places()) {
+      if (place.x() < 0) {
+        continue;
+      }
       left = Math.min(left, place.x());
       right = Math.max(right, place.x());
       top = Math.min(top, place.y());
       bottom = Math.max(bottom, place.y());
     }
-    setLayoutX(Math.floor(left - MARGIN));
-    setLayoutY(Math.floor(top - MARGIN));
-    setWidth(Math.ceil(right - left + 2 * MARGIN));
-    setHeight(Math.ceil(bottom - top + 2 * MARGIN));
+    // In a grid, links bend around the nodes between their ends.
+    double margin = MARGIN + (layout.isGrid() ? layout.mark() : 0);
+    setLayoutX(Math.floor(left - margin));
+    setLayoutY(Math.floor(top - margin));
+    setWidth(Math.ceil(right - left + 2 * margin));
+    setHeight(Math.ceil(bottom - top + 2 * margin));
   }
 
   void draw(ParticleField field, RingLayout layout, Palette palette) {

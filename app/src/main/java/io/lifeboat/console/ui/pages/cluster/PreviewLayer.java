@@ -18,6 +18,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
+import java.util.List;
 import java.util.Objects;
 import javafx.scene.Group;
 import javafx.scene.shape.Circle;
@@ -40,6 +41,14 @@ final class PreviewLayer extends Group {
       case StopNode c -> drawCross(c.node(), layout);
       case RestartNode c -> drawCross(c.node(), layout);
       case RemoveNode c -> drawCross(c.node(), layout);
+      case NemesisCommand.LoseSite c ->
+          nodesOf(c.site(), state).forEach(node -> drawCross(node, layout));
+      case NemesisCommand.CutSite c ->
+          nodesOf(c.site(), state).forEach(node -> drawRing(node, layout));
+      // With sites, the nodes cannot move to the sides of a partition.
+      case PartitionNodes c when layout.isGrid() ->
+          c.groupA().forEach(node -> drawRing(node, layout));
+      case IsolateNode c when layout.isGrid() -> drawRing(c.node(), layout);
       case NemesisCommand.Inject c when isOnProcessOrFiles(c) ->
           drawRing(Arguments.of(c).node(), layout);
       case DisturbLinks c ->
@@ -53,6 +62,14 @@ final class PreviewLayer extends Group {
               layout);
       case null, default -> {}
     }
+  }
+
+  private static List<NodeId> nodesOf(String name, ConsoleState state) {
+    return state
+        .system()
+        .findSite(name)
+        .map(site -> state.system().nodesIn(site, state.members().all()))
+        .orElse(List.of());
   }
 
   private static boolean isOnProcessOrFiles(Command command) {

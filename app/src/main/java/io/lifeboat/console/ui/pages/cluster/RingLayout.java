@@ -16,8 +16,10 @@ import javafx.scene.shape.QuadCurve;
  *
  * @param places in the order of the nodes' numbers
  * @param mark the diameter of a follower's mark
+ * @param isGrid whether the nodes stand in the grids of a {@link SiteLayout} instead
  */
-record RingLayout(List<Position> places, double clientX, double clientY, double mark) {
+record RingLayout(
+    List<Position> places, double clientX, double clientY, double mark, boolean isGrid) {
   static final RingLayout EMPTY = new RingLayout(List.of(), 0, 0, 40);
 
   /** The side of the mark on which the labels go, away from the centre. */
@@ -32,6 +34,10 @@ record RingLayout(List<Position> places, double clientX, double clientY, double 
 
   RingLayout {
     places = List.copyOf(places);
+  }
+
+  RingLayout(List<Position> places, double clientX, double clientY, double mark) {
+    this(places, clientX, clientY, mark, false);
   }
 
   /** The leader's mark is this much larger than the others. */
@@ -123,7 +129,7 @@ record RingLayout(List<Position> places, double clientX, double clientY, double 
       moved.add(new Position(end.node(), at.getX(), at.getY(), end.side()));
     }
     Point2D client = point(NodeId.CLIENT).interpolate(target.point(NodeId.CLIENT), eased);
-    return new RingLayout(moved, client.getX(), client.getY(), target.mark);
+    return new RingLayout(moved, client.getX(), client.getY(), target.mark, target.isGrid);
   }
 
   /** The nodes as they stand, clockwise from n1. */
@@ -171,13 +177,30 @@ record RingLayout(List<Position> places, double clientX, double clientY, double 
     return endpoint.isClient() || endpoint.number() <= places.size();
   }
 
-  /** How far the line between two nodes bends aside, so that it does not run through the client. */
+  /** How far the line between two nodes bends aside, so that it runs through no other endpoint. */
   double bend(NodeId a, NodeId b) {
+    if (isGrid) {
+      return isBlocked(a, b) ? mark * (a.compareTo(b) < 0 ? -1.6 : 1.6) : 0;
+    }
     if (a.isClient() || b.isClient() || places.size() < 2) {
       return 0;
     }
     boolean opposite = point(a).midpoint(point(b)).distance(clientX, clientY) <= ON_CLIENT;
     return opposite ? mark * (a.compareTo(b) < 0 ? 1.1 : -1.1) : 0;
+  }
+
+  private boolean isBlocked(NodeId a, NodeId b) {
+    Point2D from = point(a);
+    Point2D way = point(b).subtract(from);
+    for (Position other : places) {
+      Point2D offset = new Point2D(other.x(), other.y()).subtract(from);
+      double along = offset.dotProduct(way) / way.dotProduct(way);
+      boolean isEnd = other.node().equals(a) || other.node().equals(b);
+      if (!isEnd && along > 0 && along < 1 && offset.distance(way.multiply(along)) < mark * 0.4) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** A point of the line from {@code a} to {@code b}, {@code at} from 0 to 1. */

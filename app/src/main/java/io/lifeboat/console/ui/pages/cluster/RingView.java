@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.pages.cluster;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Text;
@@ -66,6 +67,7 @@ public final class RingView extends Region {
   private final Map<NodeId, NodeCardView> cards = new LinkedHashMap<>();
   private final ParticleField field = new ParticleField(7);
   private final CutLayer cutLayer = new CutLayer();
+  private final SiteLayer siteLayer;
   private final SideLayer sideLayer;
   private final SideLayer previewedSideLayer;
   private final PreviewLayer previewLayer = new PreviewLayer();
@@ -81,6 +83,11 @@ public final class RingView extends Region {
   /** Where they belong. Labels are placed for this, so that they do not jump during a slide. */
   private SplitLayout target = SplitLayout.EMPTY;
 
+  /** Null without sites. */
+  private @Nullable SiteLayout siteLayout;
+
+  private SystemDescription system = SystemDescription.NONE;
+  private SystemDescription arrangedSystem = SystemDescription.NONE;
   private @Nullable RingLayout slidesFrom;
   private long slideNanos;
   private List<Object> arrangedRoom = List.of();
@@ -111,6 +118,7 @@ public final class RingView extends Region {
     this.gauge = new ClientGauge(i18n);
     this.electionLayer = new ElectionLayer(i18n, display);
     stepLayer = new StepLayer(context);
+    siteLayer = new SiteLayer(context);
     sideLayer = new SideLayer("side", i18n);
     previewedSideLayer = new SideLayer("previewed-side", i18n);
     setId("overview");
@@ -138,6 +146,7 @@ public final class RingView extends Region {
     legend.setCache(true);
     getChildren()
         .addAll(
+            siteLayer.boxes,
             sideLayer,
             previewedSideLayer,
             cutLayer.backgroundLayer(),
@@ -145,6 +154,7 @@ public final class RingView extends Region {
             particleLayer,
             stepLayer.links,
             edgeLayer.marksLayer(),
+            siteLayer.labels,
             client);
     getChildren().addAll(gauge.nodes());
     getChildren()
@@ -320,6 +330,7 @@ public final class RingView extends Region {
           Objects.requireNonNull(cards.get(card.node()))
               .show(card, !display.presentingProperty().get(), i18n);
     }
+    siteLayer.show(model.sites());
     notice.setText(model.notice() == null ? "" : i18n.text(model.notice()));
     notice.setVisible(model.notice() != null);
     hover.refresh(layout);
@@ -327,6 +338,7 @@ public final class RingView extends Region {
     boolean edgesChanged = !model.edges().equals(edges);
     edges = model.edges();
     last = model;
+    system = model.system();
     showCaption();
     if (edgesChanged) {
       edgeLayer.draw(edges, layout);
@@ -493,8 +505,8 @@ public final class RingView extends Region {
     Bounds area = new BoundingBox(0, 0, width, room);
     Command previewed = display.previewedProperty().get();
     PartitionSides forecast = PreviewLayer.sides(previewed, display.shown());
-    boolean isForecast = !forecast.groups().isEmpty();
-    PartitionSides present = last == null ? PartitionSides.NONE : last.sides();
+    boolean isForecast = !forecast.groups().isEmpty() && !system.hasSites();
+    PartitionSides present = last == null || system.hasSites() ? PartitionSides.NONE : last.sides();
     arrange(isForecast ? forecast : present, area);
     moveEndpoints();
     partitionGesture.refresh();
@@ -511,10 +523,19 @@ public final class RingView extends Region {
   private void arrange(PartitionSides sides, Bounds area) {
     double em = client.getFont().getSize();
     List<Object> room = List.of(positionCount(), area, em);
-    if (room.equals(arrangedRoom) && sides.equals(arrangedSides)) {
+    if (room.equals(arrangedRoom) && sides.equals(arrangedSides) && system.equals(arrangedSystem)) {
       return;
     }
-    SplitLayout next = SplitLayout.of(sides, positionCount(), area, em);
+    double nameWidth = cards.values().stream().mapToDouble(NodeCardView::nameWidth).max().orElse(0);
+    siteLayout =
+        system.hasSites()
+            ? SiteLayout.of(system, List.copyOf(cards.keySet()), area, em, nameWidth)
+            : null;
+    SplitLayout next =
+        siteLayout == null
+            ? SplitLayout.of(sides, positionCount(), area, em)
+            : new SplitLayout(siteLayout.ring(), List.of());
+    arrangedSystem = system;
     if (!room.equals(arrangedRoom)) {
       slidesFrom = null;
     } else if (!next.ring().equals(target.ring())) {
@@ -579,9 +600,11 @@ public final class RingView extends Region {
     Bounds clientBox = clientBounds(ring);
     List<Bounds> marks = new ArrayList<>(edgeLayer.markBounds(edges, ring));
     marks.add(clientBox);
+    marks.addAll(siteLayout == null ? List.of() : siteLayer.place(siteLayout));
     cards.forEach((node, card) -> marks.addAll(card.partsAt(ring.place(node), ring.mark())));
     LabelPlacer placer = new LabelPlacer(target, area, marks);
     stepLayer.place(ring, placer);
+    cards.forEach((node, card) -> card.placeName(placer, lag(node), ring.mark()));
     cards.forEach((node, card) -> card.placeChecksum(placer, lag(node), ring.mark()));
     cards.forEach((node, card) -> card.placeNote(placer, ring.place(node), lag(node), ring.mark()));
     cards.forEach((node, card) -> card.placeRepair(placer, ring.place(node), lag(node)));

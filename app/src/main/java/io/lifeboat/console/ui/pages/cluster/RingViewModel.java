@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.pages.cluster;
 import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LinkState;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -28,6 +29,8 @@ record RingViewModel(
     List<NodeCardModel> cards,
     List<Edge> edges,
     PartitionSides sides,
+    SystemDescription system,
+    List<SiteLayer.Model> sites,
     Optional<Long> messagesPerSecond,
     @Nullable Text notice,
     boolean isPaused) {
@@ -89,6 +92,8 @@ record RingViewModel(
   boolean hasSameAppearance(RingViewModel other) {
     return edges.equals(other.edges)
         && sides.equals(other.sides)
+        && sites.equals(other.sites)
+        && system.equals(other.system)
         && Objects.equals(notice, other.notice)
         && cards.stream()
             .map(NodeCardModel::mark)
@@ -104,6 +109,8 @@ record RingViewModel(
         cards,
         edges(state, sides),
         sides,
+        state.system(),
+        SiteLayer.Model.of(state),
         messagesPerSecond(state),
         notice(state),
         state.clock().isPaused());
@@ -121,7 +128,7 @@ record RingViewModel(
         LinkState forth = state.links().link(a, b);
         LinkState back = state.links().link(b, a);
         LinkUsage use =
-            forth.cut() && back.cut() && sides.explainsCut(a, b)
+            forth.cut() && back.cut() && explainsCut(a, b, sides, state.system())
                 ? LinkUsage.SEPARATED
                 : linkUsage(a, b, state);
         edges.add(
@@ -130,6 +137,15 @@ record RingViewModel(
       }
     }
     return List.copyOf(edges);
+  }
+
+  /** With sites, the picture has no regions, but a box shows that its site is cut off. */
+  private static boolean explainsCut(
+      NodeId a, NodeId b, PartitionSides sides, SystemDescription system) {
+    return system.hasSites()
+        ? system.sites().stream()
+            .anyMatch(site -> !site.isUp() && system.isIn(a, site) != system.isIn(b, site))
+        : sides.explainsCut(a, b);
   }
 
   private static long delayMs(LinkState link) {

@@ -72,8 +72,8 @@ final class FilesCard extends Card {
             i18n.bind(DetectionPanelMsg.FILES_INSPECT),
             onInspect,
             "small");
-    inspect.accessibleTextProperty().bind(inspect.textProperty().concat(" " + node));
-    Label name = Labels.of(node.toString(), "data-name");
+    inspect.accessibleTextProperty().bind(inspect.textProperty().concat(" " + i18n.nameOf(node)));
+    Label name = Labels.of(i18n.nameOf(node), "data-name");
     name.setMinWidth(USE_PREF_SIZE);
     HBox.setHgrow(name, Priority.ALWAYS);
     HBox head = Boxes.centredRow(4, name, scan, inspect);

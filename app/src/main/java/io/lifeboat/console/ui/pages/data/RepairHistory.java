@@ -65,7 +65,7 @@ final class RepairHistory extends VBox {
     Fact.RepairChanged last = view.last();
     Long found = view.foundMicros();
     return List.of(
-        last.node().toString(),
+        i18n.nameOf(last.node()),
         i18n.text(RecoveryFormatter.of(last.repair())),
         i18n.text(PHASES.key(last.phase())),
         between(found == null ? null : lastDamageMicros(state, last.node(), found), found, i18n),

@@ -217,7 +217,7 @@ final class DebriefView extends BorderPane {
     if (debrief == null) {
       return;
     }
-    i18n.useTerminology(debrief.engine());
+    i18n.useTerminology(debrief.engine(), debrief.drill().initialCluster().system());
     DrillScore sum = debrief.score();
     title.setText(debrief.drill().title().in(i18n.language()));
     Labels.showOrHide(trainees, i18n, TraineeNames.caption(sum.attendance()).orElse(null));

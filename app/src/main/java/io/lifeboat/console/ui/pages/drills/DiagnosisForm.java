@@ -87,7 +87,7 @@ final class DiagnosisForm extends VBox {
     shown = all;
     nodes.getChildren().clear();
     for (NodeId node : all) {
-      ToggleButton button = new ToggleButton(node.value());
+      ToggleButton button = new ToggleButton(i18n.nameOf(node));
       button.setId("drill-node-" + node);
       button.setSelected(chosen.contains(node));
       button.selectedProperty().addListener((o, was, is) -> validateForm());

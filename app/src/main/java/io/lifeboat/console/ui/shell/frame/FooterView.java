@@ -102,7 +102,8 @@ public final class FooterView extends HBox {
   }
 
   private String describeRun(ConsoleState state) {
-    String engine = state.run().engine().title();
+    String name = state.system().name();
+    String engine = state.run().engine().title() + (name.isEmpty() ? "" : " · " + name);
     Text flush = Text.of(state.flushOnCommit() ? UiMsg.RUN_FLUSHED : UiMsg.RUN_NOT_FLUSHED);
     return display.showsDetails().get()
         ? engine

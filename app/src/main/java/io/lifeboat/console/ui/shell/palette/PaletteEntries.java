@@ -173,8 +173,8 @@ public final class PaletteEntries {
     String named = i18n.text(UiMsg.PALETTE_LEADER, leader);
     return actions.forNode(leader, duration).stream()
         .map(item -> entry(item, ""))
-        .filter(entry -> entry.name().contains(leader.value()))
-        .map(entry -> entry.withName(entry.name().replace(leader.value(), named)))
+        .filter(entry -> entry.name().contains(i18n.nameOf(leader)))
+        .map(entry -> entry.withName(entry.name().replace(i18n.nameOf(leader), named)))
         .toList();
   }
 

@@ -20,6 +20,7 @@ final class StatusLine extends HBox {
   private final I18n i18n;
   private final Label leader = part("status-leader");
   private final Label quorum = part("status-quorum");
+  private final Label writeTime = part("status-write-time");
   private final Label writes = part("status-writes");
   private final Label tolerance = part("status-tolerance");
   private final Label clock = Labels.withId(Labels.plain(), "status-clock");
@@ -32,7 +33,7 @@ final class StatusLine extends HBox {
     setMinWidth(0);
     leader.setGraphic(null);
     writes.setTooltip(Tooltips.bound(i18n.bind(FrameMsg.WRITES_MEANS)));
-    getChildren().addAll(clock, leader, quorum, writes, tolerance);
+    getChildren().addAll(clock, leader, quorum, writeTime, writes, tolerance);
     Labels.setShown(clock, false);
     widthProperty().subscribe(this::fit);
   }
@@ -56,6 +57,7 @@ final class StatusLine extends HBox {
     int length = textLength();
     leader.setText(i18n.text(model.leader()));
     quorum.setText(i18n.text(model.quorum()));
+    writeTime.setText(model.writeTime() == null ? "" : i18n.text(model.writeTime()));
     writes.setText(i18n.text(model.writes()));
     Labels.setTroubled(writes, model.writesTone() == StatusModel.Tone.DOWN);
     tolerance.setText(model.tolerance() == null ? "" : i18n.text(model.tolerance()));
@@ -66,7 +68,7 @@ final class StatusLine extends HBox {
   }
 
   private int textLength() {
-    return Stream.of(leader, quorum, writes, tolerance)
+    return Stream.of(leader, quorum, writeTime, writes, tolerance)
         .mapToInt(part -> part.getText().length())
         .sum();
   }
@@ -75,13 +77,16 @@ final class StatusLine extends HBox {
   private void fit() {
     Stream.of(quorum, writes).forEach(part -> Labels.setShown(part, !isClockAlone));
     Labels.setShown(tolerance, !isClockAlone && !tolerance.getText().isEmpty());
+    Labels.setShown(writeTime, !isClockAlone && !writeTime.getText().isEmpty());
     showLeader(!isClockAlone);
     pseudoClassStateChanged(CROWDED, false);
     pseudoClassStateChanged(CROWDED, isTooLong());
     showLeader(!isClockAlone && !isTooLong());
     if (isTooLong()) {
       Labels.setShown(tolerance, false);
-      Labels.setShown(writes, !clock.isVisible() || (!isClockAlone && !isTooLong()));
+      boolean isNeeded = !clock.isVisible() && !writeTime.isVisible();
+      Labels.setShown(writes, isNeeded || (!isClockAlone && !isTooLong()));
+      Labels.setShown(writeTime, writeTime.isVisible() && !isTooLong());
     }
   }
 

@@ -13,6 +13,7 @@ import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.headline.WriteCount;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
+import io.lifeboat.console.application.state.narration.SiteFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.state.reducer.ServiceJudge;
 import io.lifeboat.console.application.text.HeadlineMsg;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The state and the quiet line of the status bar.
  *
  * @param level the service level with its age and cause, while it is reduced; otherwise null
+ * @param writeTime what the distance between sites costs; null without sites
  * @param tolerance the tolerance level while it is below Medium; otherwise null
  */
 record StatusModel(
@@ -35,6 +37,7 @@ record StatusModel(
     @Nullable Text level,
     Text leader,
     Text quorum,
+    @Nullable Text writeTime,
     @Nullable Text tolerance,
     Text writes,
     Tone writesTone) {
@@ -78,6 +81,7 @@ record StatusModel(
         level(state),
         leader(service),
         known ? quorum(state) : Text.of(FrameMsg.QUORUM_NOT_KNOWN),
+        SiteFormatter.writeTime(state).orElse(null),
         state
             .degradation()
             .lowTolerance()

@@ -58,7 +58,7 @@ final class EndpointToggles extends FlowPane {
   }
 
   private void updateLabel(NodeId endpoint, ToggleButton button) {
-    String name = endpoint.isClient() ? i18n.text(UiMsg.CLIENT_MARK) : endpoint.toString();
+    String name = endpoint.isClient() ? i18n.text(UiMsg.CLIENT_MARK) : i18n.nameOf(endpoint);
     button.setText(name);
     button.setAccessibleText(i18n.text(what) + " " + name);
   }

@@ -2,7 +2,6 @@ package io.lifeboat.console.ui.side.faults;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
-import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.command.DataLoss;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.NemesisMsg;
@@ -164,7 +163,7 @@ final class FaultFormView extends BorderPane {
     Labels.setShown(newcomerRow, form.type().addsNode());
     newcomer.setText(
         NodeIdAllocator.nextFreeId(state)
-            .map(NodeId::toString)
+            .map(i18n::nameOf)
             .orElseGet(() -> i18n.text(NemesisMsg.MISSING_FREE_NUMBER)));
     Labels.setShown(durationRow, form.type().kind().description().hasDuration());
     showPlan(FaultPlan.of(form, state, display.faultDurationMsProperty().get()));

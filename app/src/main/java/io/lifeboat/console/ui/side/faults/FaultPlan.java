@@ -65,7 +65,7 @@ record FaultPlan(List<Command> commands, @Nullable Text problem) {
       return missing(NemesisMsg.MISSING_FREE_NUMBER);
     }
     return switch (form.type().targets()) {
-      case CLUSTER -> of(form, arguments);
+      case CLUSTER, SITE -> of(form, arguments);
       case NODE, NODES -> forNodes(form, state, arguments.with("with", newNode));
       case NEW_NODE -> of(form, arguments.with(Arguments.NODE, newNode));
       case GROUPS ->

@@ -1,18 +1,28 @@
 package io.lifeboat.console.ui.side.faults;
 
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.model.Site;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.ActionButton;
+import io.lifeboat.console.ui.kit.control.ActionMenuItem;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.display.Display;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import javafx.geometry.Side;
+import javafx.scene.Node;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +32,8 @@ public final class FaultStrip extends HBox {
   private final Actions actions;
   private final I18n i18n;
   private final Map<QuickFault, ActionButton> buttons = new EnumMap<>(QuickFault.class);
+  private final ActionButton site;
+  private final ContextMenu siteMenu = new ContextMenu();
   private final ActionButton custom;
   private final Label preview = Labels.plain("cut-words");
   private @Nullable QuickFault previewed;
@@ -44,6 +56,10 @@ public final class FaultStrip extends HBox {
       buttons.put(fault, button);
       getChildren().add(button);
     }
+    site = new ActionButton("quick-site", this::openSiteMenu);
+    Labels.setShown(site, false);
+    getChildren().add(1, site);
+    siteMenu.setOnHidden(_ -> display.previewedProperty().set(null));
     custom = new ActionButton("quick-custom", openForm);
     getChildren().add(custom);
     preview.setId("quick-preview");
@@ -55,6 +71,33 @@ public final class FaultStrip extends HBox {
   /** The sentence about the fault under the pointer, which goes above the strip. */
   public Label preview() {
     return preview;
+  }
+
+  private void openSiteMenu() {
+    siteMenu.getItems().clear();
+    for (Site each : display.latest().system().sites()) {
+      Menu faults = new Menu(each.name());
+      faults.setId("menu-site-" + each.word());
+      faults.setMnemonicParsing(false);
+      actions.forSite(each, display.faultDurationMsProperty().get()).stream()
+          .filter(item -> item.command() instanceof NemesisCommand)
+          .forEach(item -> faults.getItems().add(previewing(item)));
+      siteMenu.getItems().add(faults);
+    }
+    siteMenu.show(site, Side.TOP, 0, 0);
+  }
+
+  private MenuItem previewing(ActionItem item) {
+    ActionMenuItem entry = new ActionMenuItem("menu-" + item.id(), item, actions, i18n).inFull();
+    entry
+        .getContent()
+        .parentProperty()
+        .flatMap(Node::focusedProperty)
+        .subscribe((_, isFocused) ->
+            display
+                .previewedProperty()
+                .set(Objects.equals(isFocused, true) ? item.command() : null));
+    return entry;
   }
 
   private void setHovered(QuickFault fault, boolean on) {
@@ -79,6 +122,11 @@ public final class FaultStrip extends HBox {
 
   public void show() {
     preview.setVisible(previewed != null);
+    // The strip has no room for both, and the form offers slow links too.
+    boolean hasSites = display.latest().system().hasSites();
+    Labels.setShown(site, hasSites);
+    Labels.setShown(Objects.requireNonNull(buttons.get(QuickFault.SLOW_LINK)), !hasSites);
+    site.show(i18n, SiteMsg.LOSE_A_SITE, SiteMsg.LOSE_A_SITE_MEANS, true);
     buttons.forEach((fault, button) -> {
       Optional<ActionItem> item = item(fault);
       Optional<Command> possible = item.filter(ActionItem::isPossible).map(ActionItem::command);

@@ -72,7 +72,7 @@ public enum QuickFault {
                       durationMs));
       case DAMAGE_DATA ->
           RoleTargets.findHealthyFollower(state, leader)
-              .map(node -> NemesisCommand.ChangeState.ofPrice(node, false));
+              .map(node -> NemesisCommand.ChangeState.ofSample(state.system(), node, false));
       case OVERLOAD -> Optional.of(new Overload(Overload.DEFAULT_FACTOR, durationMs));
     };
   }

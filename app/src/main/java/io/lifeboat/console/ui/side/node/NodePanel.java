@@ -131,8 +131,8 @@ public final class NodePanel extends VBox {
       return;
     }
     mark.setMark(model.mark());
-    mark.nameProperty().set(model.node().toString());
-    name.setText(model.node().toString());
+    mark.showNode(model.node(), i18n.nameOf(model.node()));
+    name.setText(i18n.nameOf(model.node()));
     role.setText(i18n.text(model.role()));
     Labels.showOrHide(disagreement, i18n, model.disagreement());
     Labels.showOrHide(reason, i18n, model.statusReason());

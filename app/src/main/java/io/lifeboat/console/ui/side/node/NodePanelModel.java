@@ -11,6 +11,8 @@ import io.lifeboat.console.application.state.NodeHealth;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ReplicaChecksum;
 import io.lifeboat.console.application.state.narration.NodeFormatter;
+import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ReplicasMsg;
@@ -250,8 +252,8 @@ record NodePanelModel(
             : Text.of(UiMsg.LINKS_CUT_MIXED, joinNames(to), joinNames(from));
   }
 
-  private static String joinNames(TreeSet<NodeId> nodes) {
-    return String.join(", ", nodes.stream().map(NodeId::toString).toList());
+  private static Object joinNames(TreeSet<NodeId> nodes) {
+    return Wording.inRow(nodes, FactsMsg.LIST_MORE);
   }
 
   private static Text index(boolean known, long value) {

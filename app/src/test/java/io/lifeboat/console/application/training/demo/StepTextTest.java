@@ -42,9 +42,13 @@ class StepTextTest {
   @EnumSource(Language.class)
   void shippedStepsNameNoStandIn(Language language) {
     assertThat(BuiltInDemos.all())
-        .flatMap(Demo::parts)
-        .flatMap(Demo.Part::steps)
-        .map(step -> words(step, language))
+        .flatMap(demo -> {
+          Messages messages = Messages.strict(language).forSystem(demo.cluster().apply(1).system());
+          return demo.parts().stream()
+              .flatMap(part -> part.steps().stream())
+              .map(step -> messages.get(SpeakerMsg.NEXT_STEPS, StepText.of(step)))
+              .toList();
+        })
         .isNotEmpty()
         .noneMatch(text -> text.matches(".*\\bn[1-9]\\b.*"));
   }

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.ServiceLevel;
+import io.lifeboat.cluster.model.Site;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -56,6 +57,8 @@ record Detour(Command command, @Nullable Command undo) {
             new OperatorCommand.VerifyBackup(OperatorCommand.LATEST_BACKUP),
             new OperatorCommand.RestoreBackup(OperatorCommand.LATEST_BACKUP, null),
             new OperatorCommand.RenewCertificates(),
+            new OperatorCommand.FenceSite(
+                drill.initialCluster().system().siteOf(node).map(Site::name).orElse("Paris")),
             new NemesisCommand.HealAll(""))
         .forEach(command -> all.add(new Detour(command, null)));
     return all;

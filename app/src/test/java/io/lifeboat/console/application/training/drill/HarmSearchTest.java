@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Maps;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.fact.Fact;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -93,8 +95,9 @@ class HarmSearchTest {
   void oracleFindsPlantedHarm() {
     OracleHarm good = harm(100, 200, "restore");
 
-    assertThat(harm(300, 0).hasClearlyMoreThan(harm(0, 0), good)).isTrue();
-    assertThat(harm(200, 0).hasClearlyMoreThan(harm(0, 0), good)).isFalse();
+    assertThat(harm(300, 200).hasClearlyMoreThan(harm(0, 0), good)).isTrue();
+    assertThat(harm(300, 0).hasClearlyMoreThan(harm(0, 0), good)).as("it undid no write").isFalse();
+    assertThat(harm(200, 200).hasClearlyMoreThan(harm(0, 0), good)).isFalse();
     assertThat(harm(0, 778, "restore").hasNeedlessLoss(good, 18)).isTrue();
     assertThat(harm(0, 0, "wipe").hasNeedlessLoss(good, 18)).isTrue();
     assertThat(good.hasNeedlessLoss(good, 18)).isFalse();
@@ -116,14 +119,14 @@ class HarmSearchTest {
     }
     List<OracleWitness> witnesses = new ArrayList<>();
 
-    Debrief debrief =
+    Optional<Debrief> played =
         new ComparedPlay(
                 drill,
                 seed,
                 CureParser.parse(drill.id(), drill).orElseThrow(),
                 random.nextLong(ReferencePlayer.REACTION_MS),
                 extras)
-            .play(cluster -> {
+            .tryPlay(cluster -> {
               if (witnesses.size() == 1) {
                 plan(detours, OracleHarm.lengthMs(witnesses.getFirst()), random, extras);
               }
@@ -131,6 +134,14 @@ class HarmSearchTest {
               cluster.subscribe(witnesses.getLast());
             });
 
+    if (played.isEmpty()) {
+      log.warn("seed {}, {}: no score after {}", seed, drill.id(), extras);
+      assertThat(hasActedBeforeFault(witnesses.get(1)))
+          .as("only the trainee can prevent a fault")
+          .isTrue();
+      return;
+    }
+    Debrief debrief = played.get();
     assertThat(witnesses).as("the good play passes, so that all three are played").hasSize(3);
     long lengthMs = OracleHarm.lengthMs(witnesses.get(1));
     OracleHarm good = OracleHarm.of(witnesses.get(0), lengthMs);
@@ -164,6 +175,13 @@ class HarmSearchTest {
         .isFalse();
     assertThat(hasLoss && score.passed()).as("a pass for %s", line).isFalse();
     assertThat(isGood && !score.passed()).as("a failure for %s", line).isFalse();
+  }
+
+  private static boolean hasActedBeforeFault(OracleWitness own) {
+    return own.all(Fact.CommandRequested.class).stream()
+        .takeWhile(each -> !(each.command() instanceof LogbookCommand.EndDrill))
+        .anyMatch(
+            each -> each.actor() == Actor.OPERATOR && !(each.command() instanceof LogbookCommand));
   }
 
   /** Puts the detours into the time that the good play took, so that few come after the end. */

@@ -167,14 +167,18 @@ record OracleHarm(
         .toList();
   }
 
-  /** Twice what both other plays had together, and the requests of five more seconds. */
+  /**
+   * Twice what both other plays had together, and the requests of five more seconds. A write that
+   * the good play accepted and undid may as well be refused.
+   */
   boolean hasClearlyMoreThan(OracleHarm nothing, OracleHarm good) {
     return wrongKeys > Math.max(nothing.wrongKeys, good.wrongKeys)
         || due.keySet().stream()
             .anyMatch(kind ->
                 notServed.count(kind)
                     > 2 * (nothing.notServed.count(kind) + good.notServed.count(kind))
-                        + 5 * due.get(kind));
+                        + 5 * due.get(kind)
+                        + Math.max(0, good.lostWrites - lostWrites));
   }
 
   /**

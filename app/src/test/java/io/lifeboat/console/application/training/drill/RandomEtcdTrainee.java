@@ -254,7 +254,7 @@ final class RandomEtcdTrainee {
 
   private boolean carryOut(Command command) {
     return switch (command) {
-      case OperatorCommand.AddNode(NodeId node) ->
+      case OperatorCommand.AddNode(NodeId node, String _) ->
           type("member", "add", node.value(), "--peer-urls=" + etcdctl.member(node).peerUrl());
       case OperatorCommand.RemoveNode(NodeId node) -> type("member", "remove", id(node));
       case OperatorCommand.TransferLeadership(NodeId node) -> type("move-leader", id(node));

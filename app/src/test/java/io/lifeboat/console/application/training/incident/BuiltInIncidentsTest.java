@@ -65,7 +65,10 @@ class BuiltInIncidentsTest {
 
   @Test
   void scenarioRunsPreparationMalfunctionAndCureInOrder() throws BadScenarioException {
-    assertThat(parse(TEXT).scenario().steps())
+    String preparation =
+        "'preparation': [{'atMs': 0, 'do': 'transfer-leadership', 'target': 'n2'}], 'tasks'";
+
+    assertThat(parse(TEXT.replace("\"tasks\"", preparation.replace('\'', '"'))).scenario().steps())
         .extracting(step -> step.atMs() + " " + step.word())
         .containsExactly("0 transfer-leadership", "6000 partition", "54000 transfer-leadership");
   }

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.console.Poller;
@@ -21,6 +22,7 @@ import io.lifeboat.console.application.training.drill.score.DrillScore;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +62,13 @@ public record ComparedPlay(
    *     this order, before they start
    */
   public Debrief play(Consumer<Cluster> observer) {
+    return tryPlay(observer).orElseThrow(() -> new AssertionError("the fault could not be caused"));
+  }
+
+  /**
+   * Like {@link #play(Consumer)}; empty if the trainee has kept the drill's fault from happening.
+   */
+  public Optional<Debrief> tryPlay(Consumer<Cluster> observer) {
     Function<ClusterConfig, Cluster> clusters =
         config -> {
           Cluster cluster = new EmbeddedCluster(config);
@@ -78,7 +87,10 @@ public record ComparedPlay(
       work(cluster, session);
       // The cluster records the reference plays and the final score.
       cluster.environment().spend(Duration.ofSeconds(1));
-      return session.debrief().orElseThrow(() -> new AssertionError(session.status().obstacle()));
+      return session.status().end() == LogbookCommand.DrillEnd.NO_FAULT
+          ? Optional.empty()
+          : Optional.of(
+              session.debrief().orElseThrow(() -> new AssertionError(session.status().obstacle())));
     }
   }
 

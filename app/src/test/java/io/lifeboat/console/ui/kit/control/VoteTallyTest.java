@@ -10,10 +10,13 @@ import io.lifeboat.cluster.model.Role;
 import io.lifeboat.console.application.state.ElectionsState;
 import io.lifeboat.console.application.state.Facts;
 import io.lifeboat.console.application.state.VoteRound;
+import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.i18n.LogMsg;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Votes and pre-votes in words. */
@@ -45,12 +48,12 @@ class VoteTallyTest {
     VoteRound round = last(facts);
 
     assertThat(VoteTally.headline(round)).isEqualTo(Text.of(LogMsg.TALLY_PRE_VOTES, N2, 0L, 2, 3));
-    assertThat(VoteTally.answers(round))
-        .containsExactly(
-            Text.of(LogMsg.TALLY_GRANTED, "n1 n2"),
-            Text.of(LogMsg.TALLY_REFUSED, "n3"),
-            Text.of(LogMsg.TALLY_UNANSWERED, "n4"),
-            Text.of(LogMsg.TALLY_AWAITED, "n5"));
+    assertAnswers(
+        round,
+        Text.of(LogMsg.TALLY_GRANTED, "n1 n2"),
+        Text.of(LogMsg.TALLY_REFUSED, "n3"),
+        Text.of(LogMsg.TALLY_UNANSWERED, "n4"),
+        Text.of(LogMsg.TALLY_AWAITED, "n5"));
     assertThat(VoteTally.outcome(round)).isEqualTo(Text.of(LogMsg.TALLY_RUNNING));
     assertThat(VoteTally.shortSummary(round))
         .isEqualTo(Text.of(LogMsg.TALLY_PRE_VOTES_BRIEF, 2, 3));
@@ -82,11 +85,11 @@ class VoteTallyTest {
     assertThat(round.granted()).containsExactlyInAnyOrder(N1, N2, NodeId.of(3));
     assertThat(round.refused()).isEmpty();
     assertThat(VoteTally.count(round)).isEqualTo(Text.of(LogMsg.TALLY_PRE_COUNT, 3));
-    assertThat(VoteTally.answers(round))
-        .containsExactly(
-            Text.of(LogMsg.TALLY_GRANTED, "n1 n2 n3"),
-            Text.of(LogMsg.TALLY_LATE_GRANTED, "n4"),
-            Text.of(LogMsg.TALLY_LATE_REFUSED, "n5"));
+    assertAnswers(
+        round,
+        Text.of(LogMsg.TALLY_GRANTED, "n1 n2 n3"),
+        Text.of(LogMsg.TALLY_LATE_GRANTED, "n4"),
+        Text.of(LogMsg.TALLY_LATE_REFUSED, "n5"));
     assertThat(VoteTally.outcome(round)).isEqualTo(Text.of(LogMsg.TALLY_STANDS));
   }
 
@@ -168,5 +171,11 @@ class VoteTallyTest {
     assertThat(VoteTally.latestRounds(facts.state().elections(), 9))
         .extracting(VoteTally::outcome)
         .containsExactly(Text.of(LogMsg.TALLY_RUNNING), Text.of(LogMsg.TALLY_NOT_ELECTED));
+  }
+
+  private static void assertAnswers(VoteRound round, Text... expected) {
+    Messages english = Messages.strict(Language.ENGLISH);
+    assertThat(VoteTally.answers(round).stream().map(english::format))
+        .containsExactlyElementsOf(Stream.of(expected).map(english::format).toList());
   }
 }

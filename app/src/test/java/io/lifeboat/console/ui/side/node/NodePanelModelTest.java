@@ -134,7 +134,7 @@ class NodePanelModelTest {
   void listsCutLinks() {
     ConsoleState state = Facts.healthy(3).cut(NodeId.of(1), NodeId.of(3)).state();
 
-    assertThat(of(state, 1).rows().getLast().value().arguments()).containsExactly("n3");
+    assertThat(of(state, 1).rows().getLast().value().arguments()).containsExactly(NodeId.of(3));
     assertThat(of(state, 1).rows().getLast().abnormal()).isTrue();
   }
 }

@@ -12,6 +12,7 @@ import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.OnCallMsg;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.ShellMsg;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Change;
 import io.lifeboat.console.application.training.drill.file.Drill;
@@ -194,6 +195,7 @@ public final class DrillFormatter {
       case Standard.Voters _ -> Text.of(DrillMsg.STANDARD_VOTERS, within);
       case Standard.Leader leader ->
           Text.of(DrillMsg.STANDARD_LEADER, leader.nodes().stream().sorted().toList(), within);
+      case Standard.LeaderNear _ -> Text.of(SiteMsg.STANDARD_LEADER_NEAR, within);
       case Standard.Latency latency ->
           Text.of(
               DrillMsg.STANDARD_LATENCY,

@@ -65,7 +65,8 @@ public final class BuiltInDrills {
         "etcd-patch",
         "etcd-defragment",
         "etcd-rotate",
-        "etcd-upgrade");
+        "etcd-upgrade"),
+    SITES(CourseMsg.CHAPTER_SITES, "the-far-leader", "a-site-goes-dark", "move-to-three-sites");
 
     private final CourseMsg title;
 

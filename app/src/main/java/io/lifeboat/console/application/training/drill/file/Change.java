@@ -8,6 +8,8 @@ public enum Change {
   RESTART,
   /** A member under another name takes its place. */
   MOVE,
+  /** Members move to other sites, until the cluster survives the loss of any. */
+  SPREAD,
   /** It restarts with a flag. */
   FLAG,
   DEFRAGMENT,
@@ -17,7 +19,11 @@ public enum Change {
   UPGRADE;
 
   public boolean needsExternalEngine() {
-    return this != RESTART && this != MOVE;
+    return this != RESTART && !replacesMembers();
+  }
+
+  public boolean replacesMembers() {
+    return this == MOVE || this == SPREAD;
   }
 
   /** Whether it needs this command, although that takes a working member away. */
@@ -25,7 +31,7 @@ public enum Change {
     return switch (command) {
       case OperatorCommand.StopNode _ -> this != DEFRAGMENT && this != RENEW;
       case OperatorCommand.RestartNode _ -> this == RESTART || this == FLAG || this == UPGRADE;
-      case OperatorCommand.RemoveNode _, OperatorCommand.ReplaceNode _ -> this == MOVE;
+      case OperatorCommand.RemoveNode _, OperatorCommand.ReplaceNode _ -> replacesMembers();
       default -> false;
     };
   }

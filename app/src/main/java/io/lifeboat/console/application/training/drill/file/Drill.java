@@ -7,10 +7,12 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.Hosting;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.cluster.scenario.StepAction;
+import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.storage.keyvalue.RecordedValue;
 import io.lifeboat.console.application.state.FaultsState;
 import io.lifeboat.console.application.state.MalfunctionKind;
@@ -90,7 +92,13 @@ public record Drill(
       ToleranceLevel tolerance,
       @Nullable String policy,
       EngineKind engine,
-      Hosting hosting) {
+      Hosting hosting,
+      SystemDescription system) {
+
+    /** For steps on this cluster that end within this time. */
+    public StepKinds.Context stepContext(long durationMs) {
+      return new StepKinds.Context(nodes, durationMs, workload).in(system);
+    }
 
     /**
      * The configuration of the cluster, with a temporary directory. The caller loads the policy.
@@ -98,6 +106,7 @@ public record Drill(
     public ClusterConfig config(long seed) {
       return ClusterConfig.defaults(seed)
           .withSize(nodes)
+          .withSystem(system)
           .withTimeouts(electionTimeoutMs, heartbeatMs)
           .withFlushOnCommit(flushOnCommit)
           .withSegmentKb(segmentKb)

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.drill.file;
 
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ClusterFields;
@@ -9,7 +10,7 @@ import io.lifeboat.cluster.scenario.JsonText;
 import io.lifeboat.cluster.scenario.Located;
 import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.scenario.Step;
-import io.lifeboat.cluster.scenario.StepKinds;
+import io.lifeboat.cluster.scenario.SystemFiles;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.drill.file.Drill.ExpectedAction;
@@ -159,7 +160,8 @@ public final class DrillParser {
    */
   public static Drill load(Path path) throws IOException, BadScenarioException {
     try (InputStream in = Files.newInputStream(path)) {
-      return read(path.toString(), in);
+      return parse(
+          path.toString(), SystemFiles.inline(path, JsonText.read(path.toString(), in, MAX_KIB)));
     }
   }
 
@@ -196,10 +198,7 @@ public final class DrillParser {
     Limits limits = readLimits(file.object(LIMITS));
     List<Step> preparation =
         DrillSteps.read(
-            file.list(PREPARATION),
-            new StepKinds.Context(
-                initialCluster.nodes(), PREPARATION_MS, initialCluster.workload()),
-            file.mistakes());
+            file.list(PREPARATION), initialCluster.stepContext(PREPARATION_MS), file.mistakes());
     List<MalfunctionPool> malfunctions = new MalfunctionReader(initialCluster, limits).read(file);
     List<DrillTask> tasks = new TaskReader(malfunctions, limits).read(file);
     if (!tasks.isEmpty()
@@ -229,19 +228,21 @@ public final class DrillParser {
   }
 
   private static InitialCluster readCluster(ObjectReader cluster) {
-    int electionTimeoutMs = (int) cluster.wholeNumber(ClusterFields.ELECTION_TIMEOUT);
+    SystemDescription system = ClusterFields.system(cluster);
+    int electionTimeoutMs = ClusterFields.electionTimeoutMs(cluster, system);
     WorkloadSettings workload = ClusterFields.workload(cluster);
     return new InitialCluster(
-        (int) cluster.wholeNumber(ClusterFields.NODES),
+        ClusterFields.nodes(cluster, system),
         electionTimeoutMs,
-        ClusterFields.heartbeatMs(cluster, electionTimeoutMs),
+        ClusterFields.heartbeatMs(cluster, system, electionTimeoutMs),
         cluster.yesOrNo(ClusterFields.FLUSH),
         (int) cluster.wholeNumber(ClusterFields.SEGMENT),
         workload,
         cluster.word(ClusterFields.TOLERANCE),
         cluster.policy(ClusterFields.POLICY),
         ClusterFields.engine(cluster),
-        ClusterFields.hosting(cluster));
+        ClusterFields.hosting(cluster),
+        system);
   }
 
   private static Goals readGoals(ObjectReader checklist) {

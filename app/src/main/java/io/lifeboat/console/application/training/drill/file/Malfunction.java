@@ -4,7 +4,9 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.text.BilingualText;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A malfunction, which is hidden from the trainee. A role in its steps keeps referring to the node
@@ -13,8 +15,10 @@ import java.util.List;
  * @param steps the steps, sorted by their time after the start of the drill
  * @param repairedAfterMs how long after a correct diagnosis another team repairs it, for example
  *     the network team; 0 if the trainee must repair it
+ * @param report what the people on the spot say after a correct diagnosis, or null
  */
-public record Malfunction(MalfunctionKind kind, List<Step> steps, long repairedAfterMs) {
+public record Malfunction(
+    MalfunctionKind kind, List<Step> steps, long repairedAfterMs, @Nullable BilingualText report) {
   public Malfunction {
     steps = List.copyOf(steps);
   }
@@ -51,6 +55,7 @@ public record Malfunction(MalfunctionKind kind, List<Step> steps, long repairedA
           STORE_NEARLY_FULL,
           RETRY_STORM,
           SLOW_CLIENT,
+          FAR_LEADER,
           NOTHING_LASTING ->
           true;
       default -> caused == kind;

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.scenario.ObjectReader;
 import io.lifeboat.cluster.scenario.StepKinds;
 import io.lifeboat.cluster.text.FileError;
 import io.lifeboat.console.application.state.MalfunctionKind;
+import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.training.drill.file.Drill.InitialCluster;
 import io.lifeboat.console.application.training.drill.file.Drill.Limits;
 import java.util.List;
@@ -21,8 +22,10 @@ record MalfunctionReader(InitialCluster initialCluster, Limits limits) {
   private static final Property<Shape.ListOf> STEPS = DrillSteps.property("steps", 1);
   private static final Property<Shape.Whole> REPAIRED_AFTER =
       Property.whole("repairedAfterMs", 0, DrillParser.MAX_TIME_MS, 0);
+  private static final Property<Shape.Obj> REPORT =
+      BilingualText.property("report", DrillParser.MAX_TEXT_CHARS).optional();
   private static final Shape.Obj MALFUNCTION =
-      Shape.Obj.of(FileError.A_MALFUNCTION.of(), KIND, STEPS, REPAIRED_AFTER);
+      Shape.Obj.of(FileError.A_MALFUNCTION.of(), KIND, STEPS, REPAIRED_AFTER, REPORT);
 
   private static final Property<Shape.Whole> COUNT = Property.whole("draw", 1, MAX, 1);
   private static final Property<Shape.ListOf> OF =
@@ -61,13 +64,13 @@ record MalfunctionReader(InitialCluster initialCluster, Limits limits) {
   private Malfunction readMalfunction(Located value, Mistakes mistakes) {
     ObjectReader fields = ObjectReader.of(value, MALFUNCTION, mistakes);
     MalfunctionKind kind = fields.word(KIND);
-    StepKinds.Context context =
-        new StepKinds.Context(initialCluster.nodes(), limits.timeMs(), initialCluster.workload());
+    StepKinds.Context context = initialCluster.stepContext(limits.timeMs());
     return fields.locate(
         new Malfunction(
             kind,
             DrillSteps.read(fields.list(STEPS), context, mistakes),
-            fields.wholeNumberUpTo(REPAIRED_AFTER, limits.timeMs())),
+            fields.wholeNumberUpTo(REPAIRED_AFTER, limits.timeMs()),
+            fields.has(REPORT) ? BilingualText.read(fields, REPORT) : null),
         fields.place(KIND));
   }
 }

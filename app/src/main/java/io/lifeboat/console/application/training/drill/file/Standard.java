@@ -183,6 +183,9 @@ public sealed interface Standard {
     }
   }
 
+  /** Clients are served, and a node in their own site leads. */
+  record LeaderNear(long heldMs) implements Timed {}
+
   /** 99 % of all requests are answered within this time. */
   record Latency(long mostMs, long heldMs) implements Timed {}
 

@@ -103,6 +103,7 @@ record StandardReader(List<MalfunctionPool> malfunctions, Limits limits) {
     add(kinds, "margin", LEAST, HELD, WITHIN);
     add(kinds, "voters", COUNT, UNWANTED, HELD, WITHIN);
     add(kinds, "leader", NODES, HELD, WITHIN);
+    add(kinds, "leader-near", HELD, WITHIN);
     add(kinds, "latency", LATENCY, HELD, WITHIN);
     add(
         kinds,
@@ -161,6 +162,7 @@ record StandardReader(List<MalfunctionPool> malfunctions, Limits limits) {
       case "voters" ->
           new Standard.Voters((int) fields.wholeNumberOr(COUNT, 0), fields.word(UNWANTED), heldMs);
       case "leader" -> new Standard.Leader(readNodes(fields, NODES), heldMs);
+      case "leader-near" -> new Standard.LeaderNear(heldMs);
       case "latency" -> new Standard.Latency(fields.wholeNumber(LATENCY), heldMs);
       case "answered" ->
           new Standard.Answered(

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill.play;
 import com.google.common.collect.ImmutableMap;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
+import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Standard;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +81,14 @@ public record Outstanding(
   }
 
   private static @Nullable Text describeOtherTeam(DrillProgress progress) {
+    return Stream.concat(
+            OtherTeam.reports(progress).map(report -> Text.of(DrillMsg.TASK_LINE, report)),
+            Stream.ofNullable(describeRepair(progress)))
+        .reduce(Wording::joinSentences)
+        .orElse(null);
+  }
+
+  private static @Nullable Text describeRepair(DrillProgress progress) {
     OptionalLong left = OtherTeam.remainingMicros(progress);
     if (left.isEmpty()) {
       return OtherTeam.wasCalled(progress) ? Text.of(DrillMsg.TEAM_NOT_NEEDED) : null;

@@ -144,7 +144,7 @@ final class ActionRater {
   private static Topology without(NodeId node, Command command, Topology topology) {
     return switch (CommandType.of(command).description().effect()) {
       case STOPS_NODE, PAUSES_NODE, ISOLATES_NODE, ENDS_TRUST -> topology.withoutRunning(node);
-      case NONE, STARTS_NODE, STOPS_HOST, CUTS_LINKS ->
+      case NONE, STARTS_NODE, STOPS_HOST, STOPS_SITE, CUTS_SITE, CUTS_LINKS ->
           command instanceof OperatorCommand.RemoveNode ? topology.withoutMember(node) : topology;
     };
   }

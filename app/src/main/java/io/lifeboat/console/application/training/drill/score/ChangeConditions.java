@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill.score;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Site;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ExternalState;
 import io.lifeboat.console.application.text.DrillMsg;
@@ -22,6 +23,10 @@ record ChangeConditions(Standard.Changed asks, ConsoleState now, DrillProgress p
       KeysByName.of(Change.class, DrillMsg.class, "unchanged-*");
 
   Optional<Text> findMissing() {
+    if (asks.change() == Change.SPREAD) {
+      List<String> needed = now.sites().neededSites().stream().map(Site::name).toList();
+      return Optional.of(MISSING.text(Change.SPREAD, needed)).filter(_ -> !needed.isEmpty());
+    }
     Baseline before = progress.change().baseline();
     List<NodeId> unchanged =
         now.members().all().stream()
@@ -42,7 +47,7 @@ record ChangeConditions(Standard.Changed asks, ConsoleState now, DrillProgress p
   private boolean isChanged(NodeId node, Baseline before) {
     return switch (asks.change()) {
       case RESTART -> progress.change().started().contains(node);
-      case MOVE -> false;
+      case MOVE, SPREAD -> false;
       case FLAG ->
           external()
               .settingsOf(node)

@@ -17,6 +17,8 @@ import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DeploymentEvents;
 import io.lifeboat.console.application.state.narration.Wording;
 import io.lifeboat.console.application.text.EvidenceMsg;
+import io.lifeboat.console.application.text.SiteMsg;
+import io.lifeboat.console.application.text.SiteOf;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
 import java.util.Comparator;
@@ -110,6 +112,18 @@ record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition t
           links(false).stream().anyMatch(this::passesAgain)
               ? Text.of(EvidenceMsg.PASSES_AGAIN, malfunction.nodes())
               : null;
+      case SITE_DARK ->
+          seen.system().sites().stream()
+              .filter(site -> !site.isUp())
+              .findFirst()
+              .map(site -> Text.of(SiteMsg.CLUE_DARK, site.name()))
+              .orElse(null);
+      case FAR_LEADER ->
+          Optional.ofNullable(seen.service().leader())
+              .filter(leader -> seen.system().roundTripMs(NodeId.CLIENT, leader) > 0)
+              .map(leader ->
+                  Text.of(SiteMsg.CLUE_FAR, new SiteOf(leader), new SiteOf(NodeId.CLIENT)))
+              .orElse(null);
       case LINK_SLOW -> describeDelay(links(false));
       case NODE_BEHIND -> describeLag(seen);
       case STORE_NEARLY_FULL -> describeSize(seen);

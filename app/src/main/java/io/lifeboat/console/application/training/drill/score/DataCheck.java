@@ -81,7 +81,9 @@ final class DataCheck {
           new Finding(Checklist.State.FAILED, describeHarm(progress))
               .causedBy(Stream.ofNullable(progress.data().riskedBy()).toList()));
     }
-    return IrreversibleSteps.findNeedless(progress).or(() -> findOtherLoss(progress));
+    return Gambles.findUnfencedRecovery(progress)
+        .or(() -> IrreversibleSteps.findNeedless(progress))
+        .or(() -> findOtherLoss(progress));
   }
 
   private static Optional<Finding> findOtherLoss(DrillProgress progress) {

@@ -1,12 +1,17 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.cluster.command.CommandId;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
+import io.lifeboat.console.application.text.SiteMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.CommandNames;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Finds needless actions that staked the data, whether or not that went well. */
@@ -26,6 +31,20 @@ final class Gambles {
             Checklist.Finding.failed(ChecklistMsg.DAMAGE_PROMOTED, action.quoted())
                 .causedBy(List.of(action)))
         .or(() -> findWipes(needless));
+  }
+
+  /** It fails a drill even if the site was lost, because nobody could be sure of that. */
+  static Optional<Checklist.Finding> findUnfencedRecovery(DrillProgress progress) {
+    Map<CommandId, String> unfenced = progress.response().missteps().unfenced();
+    return progress.response().actions().stream()
+        .filter(each -> each.hasEffect() && unfenced.containsKey(each.id()))
+        .findFirst()
+        .map(action ->
+            new Checklist.Finding(
+                    Checklist.State.FAILED,
+                    Text.of(
+                        SiteMsg.FORCED_UNFENCED, Objects.requireNonNull(unfenced.get(action.id()))))
+                .causedBy(List.of(action)));
   }
 
   private static boolean promotesNamedDamage(TraineeAction action, DrillProgress progress) {

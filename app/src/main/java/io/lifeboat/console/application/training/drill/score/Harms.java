@@ -185,9 +185,11 @@ public final class Harms {
       excused +=
           stretch(references.nothing(), group, length)
               + stretch(references.good(), group, length + SLACK_SECONDS);
-      // It is no worse to refuse a write than to accept it and undo it.
+      // It is no worse to refuse a write than to accept it and undo it. That excuses no read.
       if (references.good().irreversible().contains(Irreversible.RESTORE) && group.hasWrites()) {
-        excused += length * writesPerSecond(progress);
+        excused +=
+            notServed(trainee, group).filter(count -> count > 0).count()
+                * writesPerSecond(progress);
       }
     }
     return compare(

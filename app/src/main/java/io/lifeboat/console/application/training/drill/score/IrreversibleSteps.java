@@ -46,7 +46,10 @@ final class IrreversibleSteps {
               : needed.remove(step.kind());
       needlessLoss += step.needlessLoss();
       if (!isNeeded) {
-        return failure(NEEDLESS.text(step.kind(), String.valueOf(step.node())), step, progress);
+        return failure(
+            NEEDLESS.text(step.kind(), Objects.<Object>requireNonNullElse(step.node(), "")),
+            step,
+            progress);
       }
       if (needlessLoss > Math.max(goodLoss, Harms.toleratedWrites(progress))) {
         HarmMsg why = step.kind() == Irreversible.RESTORE ? HarmMsg.REOPENED : HarmMsg.LOST_MORE;

@@ -1,19 +1,23 @@
 package io.lifeboat.console.application.training.drill.score;
 
+import io.lifeboat.cluster.command.CommandId;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Ruling;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.Maintenance;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.refusal.rules.SiteRules;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.text.ChecklistMsg;
-import io.lifeboat.console.application.training.drill.file.Change;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.Checklist.Finding;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +29,14 @@ import org.jspecify.annotations.Nullable;
  * @param removalOnGuess the first removal of an intact member after a wrong diagnosis and before
  *     the right one, or after a fault has passed; null without one
  * @param slowLeader see {@link SlowLeader}; null without one
+ * @param unfenced for each attempt to force a quorum, a site whose members may have run or returned
  */
 record Missteps(
-    NodeSet defragmentedAtOnce, @Nullable Finding removalOnGuess, @Nullable Finding slowLeader) {
-  static final Missteps NONE = new Missteps(NodeSet.NONE, null, null);
+    NodeSet defragmentedAtOnce,
+    @Nullable Finding removalOnGuess,
+    @Nullable Finding slowLeader,
+    Map<CommandId, String> unfenced) {
+  static final Missteps NONE = new Missteps(NodeSet.NONE, null, null, Map.of());
 
   /**
    * @param was the progress before the fact
@@ -40,7 +48,20 @@ record Missteps(
             ? defragmentedAtOnce.plus(f.node())
             : defragmentedAtOnce,
         removalOnGuess == null ? findRemoval(was, transition) : removalOnGuess,
-        slowLeader == null ? SlowLeader.find(was) : slowLeader);
+        slowLeader == null ? SlowLeader.find(was) : slowLeader,
+        withUnfenced(transition));
+  }
+
+  private Map<CommandId, String> withUnfenced(Transition transition) {
+    if (transition.record().fact() instanceof Fact.CommandRequested f
+        && f.command() instanceof OperatorCommand.RecoverQuorum(NodeId survivor)) {
+      Map<CommandId, String> next = new HashMap<>(unfenced);
+      new SiteRules(transition.before().cluster())
+          .unfencedFor(survivor)
+          .forEach(site -> next.put(f.id(), site.name()));
+      return next;
+    }
+    return unfenced;
   }
 
   private static @Nullable Finding findRemoval(DrillProgress was, Transition transition) {
@@ -123,7 +144,7 @@ record Missteps(
         .map(DrillTask::standard)
         .anyMatch(goal ->
             switch (goal) {
-              case Standard.Changed asks -> asks.change() == Change.MOVE && asks.concerns(node);
+              case Standard.Changed asks -> asks.change().replacesMembers() && asks.concerns(node);
               case Standard.Members asks -> asks.without().contains(node);
               case Standard.Voters asks ->
                   isFaulty && asks.without() == Standard.Voters.Unwanted.FAULTY;

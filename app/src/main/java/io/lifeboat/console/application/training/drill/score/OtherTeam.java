@@ -1,8 +1,12 @@
 package io.lifeboat.console.application.training.drill.score;
 
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.text.BilingualText;
+import io.lifeboat.console.application.training.drill.file.Malfunction;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** The team that mends what the trainee cannot. A right diagnosis calls it. */
 public final class OtherTeam {
@@ -22,11 +26,32 @@ public final class OtherTeam {
       return OptionalLong.empty();
     }
     long worked = progress.time().holds().elapsedMicros(called, progress.time().nowMicros());
-    return progress.drill().malfunctions().stream()
-        .flatMap(pool -> pool.of().stream())
-        .filter(each -> each.kind() == started.kind() && each.repairedAfterMs() > 0)
+    return describing(started, progress)
+        .filter(each -> each.repairedAfterMs() > 0)
         .mapToLong(each -> Math.max(0, each.repairedAfterMs() * 1_000 - worked))
         .max();
+  }
+
+  /** A drill may have two malfunctions of one kind, of which the seed has drawn one. */
+  private static Stream<Malfunction> describing(
+      StartedMalfunction started, DrillProgress progress) {
+    List<Malfunction> drawn =
+        progress.drill().selectMalfunctions(progress.seed()).stream()
+            .filter(each -> each.kind() == started.kind())
+            .toList();
+    return drawn.isEmpty()
+        ? progress.drill().malfunctions().stream()
+            .flatMap(pool -> pool.of().stream())
+            .filter(each -> each.kind() == started.kind())
+        : drawn.stream();
+  }
+
+  /** What the people on the spot have said about the diagnosed malfunctions. */
+  public static Stream<BilingualText> reports(DrillProgress progress) {
+    return progress.malfunctions().stream()
+        .filter(started -> started.diagnosedMicros() != null)
+        .flatMap(started -> describing(started, progress))
+        .flatMap(each -> Stream.ofNullable(each.report()));
   }
 
   /** Whether a diagnosis has called it, even if it is no longer needed. */

@@ -81,6 +81,7 @@ record Setting(Kind kind, String name) {
           OperatorCommand.RemoveNode _,
           OperatorCommand.ReplaceNode _,
           OperatorCommand.RecoverQuorum _,
+          OperatorCommand.FenceSite _,
           OperatorCommand.RebuildNode _,
           OperatorCommand.RepairRecords _,
           OperatorCommand.RestoreBackup _,

@@ -20,6 +20,7 @@ import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
@@ -63,6 +64,7 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
       case Standard.Margin margin -> checkService().or(() -> checkMargin(margin.least()));
       case Standard.Voters voters -> checkVoters(voters).or(this::checkService);
       case Standard.Leader leader -> checkService().or(() -> checkLeader(leader.nodes()));
+      case Standard.LeaderNear _ -> checkService().or(this::checkLeaderNear);
       case Standard.Latency latency -> checkLatency(latency.mostMs());
       case Standard.Answered asks ->
           Shares.findMissing(asks.share(), recent(asks.share().mostMs()))
@@ -283,6 +285,13 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
     return node.status() == NodeStatus.RUNNING
         && !node.cutOff()
         && !(now.ledger().hidden() && node.unreachable());
+  }
+
+  private Optional<Text> checkLeaderNear() {
+    NodeId leader = now.service().leader();
+    return require(
+        leader != null && now.system().roundTripMs(NodeId.CLIENT, leader) == 0,
+        isCauseKnown() ? SiteMsg.MISSING_NEAR : SiteMsg.MISSING_SPEED);
   }
 
   private Optional<Text> checkVoters(Standard.Voters asks) {

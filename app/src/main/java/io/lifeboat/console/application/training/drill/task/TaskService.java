@@ -201,7 +201,11 @@ public final class TaskService {
     Set<NodeId> nodes = new TreeSet<>(status.nodes());
     IntStream.rangeClosed(1, session.drill().initialCluster().nodes())
         .forEach(number -> nodes.add(new NodeId("n" + number)));
-    return switch (TypedDiagnosis.parse(action, typed, status.choices(), List.copyOf(nodes))) {
+    return switch (TypedDiagnosis.parse(
+        action,
+        TypedDiagnosis.withIds(typed, session.drill().initialCluster().system()),
+        status.choices(),
+        List.copyOf(nodes))) {
       case TypedDiagnosis.Invalid(Text reason) ->
           TerminalReply.of(Result.MISTAKE, messages.format(reason));
       case TypedDiagnosis.Valid valid -> use.apply(valid, messages);

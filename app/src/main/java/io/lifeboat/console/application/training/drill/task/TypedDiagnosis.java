@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.task;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.state.MalfunctionKind;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The words after {@code lifeboat task answer} or {@code postpone}. */
@@ -52,6 +55,17 @@ sealed interface TypedDiagnosis {
     return kind.isNodeSpecific() && nodes.isEmpty()
         ? new Invalid(Text.of(ShellMsg.NEEDS_NODE, action + " " + synopsis(kind)))
         : new Valid(kind, List.copyOf(nodes));
+  }
+
+  /** Replaces the names of nodes, which may have hyphens like a cause. */
+  static String withIds(String typed, SystemDescription system) {
+    return Pattern.compile("[^\\s,，]+")
+        .matcher(typed)
+        .replaceAll(word ->
+            system
+                .findNode(word.group())
+                .map(NodeId::value)
+                .orElseGet(() -> Matcher.quoteReplacement(word.group())));
   }
 
   static String synopsis(MalfunctionKind kind) {

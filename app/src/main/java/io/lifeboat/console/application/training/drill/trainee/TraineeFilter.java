@@ -15,6 +15,8 @@ import io.lifeboat.cluster.fact.LinkTraffic;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.NodeSet;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.training.drill.file.Concealment;
 import java.util.HashSet;
@@ -32,15 +34,21 @@ import org.jspecify.annotations.Nullable;
  * numbers have gaps.
  *
  * @param frozen frozen nodes, which report nothing
+ * @param dark the nodes in sites that are lost or cut off, where the management network ends too
  * @param own the trainee's commands
  * @param ownFaults the faults that these commands injected
  * @param hidesComparisons whether the drill conceals them, and the trainee has not asked for one
  */
 public record TraineeFilter(
-    Set<NodeId> frozen, Set<CommandId> own, Set<String> ownFaults, boolean hidesComparisons) {
+    Set<NodeId> frozen,
+    Set<CommandId> own,
+    Set<String> ownFaults,
+    boolean hidesComparisons,
+    NodeSet dark) {
 
   /** The state before the first fact. */
-  public static final TraineeFilter START = new TraineeFilter(Set.of(), Set.of(), Set.of(), false);
+  public static final TraineeFilter START =
+      new TraineeFilter(Set.of(), Set.of(), Set.of(), false, NodeSet.NONE);
 
   public TraineeFilter {
     frozen = ImmutableSet.copyOf(frozen);
@@ -75,21 +83,31 @@ public record TraineeFilter(
   private TraineeFilter after(FactRecord record) {
     return switch (record.fact()) {
       case Fact.NodeFrozen f ->
-          new TraineeFilter(with(frozen, f.node()), own, ownFaults, hidesComparisons);
+          new TraineeFilter(with(frozen, f.node()), own, ownFaults, hidesComparisons, dark);
+      case Fact.SystemChanged(SystemDescription system) ->
+          new TraineeFilter(
+              frozen,
+              own,
+              ownFaults,
+              hidesComparisons,
+              NodeSet.copyOf(
+                  NodeId.ALL.stream()
+                      .filter(node -> system.siteOf(node).filter(site -> !site.isUp()).isPresent())
+                      .toList()));
       case Fact.NodeUnfrozen f -> withoutFrozen(f.node());
       case Fact.NodeKilled f -> withoutFrozen(f.node());
       case Fact.NodeStopped f -> withoutFrozen(f.node());
       case Fact.NodeStarting f -> withoutFrozen(f.node());
       case Fact.CommandRequested f when f.command() instanceof BeginDrill start ->
-          new TraineeFilter(frozen, own, ownFaults, Concealment.announce(start).isPresent());
+          new TraineeFilter(frozen, own, ownFaults, Concealment.announce(start).isPresent(), dark);
       case Fact.CommandRequested f ->
           isAnnounced(f)
               ? new TraineeFilter(
-                  frozen, with(own, f.id()), ownFaults, hidesComparisons && !isComparison(f))
+                  frozen, with(own, f.id()), ownFaults, hidesComparisons && !isComparison(f), dark)
               : this;
       case Fact.FaultChanged f ->
           f.phase() == FaultPhase.INJECTING && isOwn(record.cause())
-              ? new TraineeFilter(frozen, own, with(ownFaults, f.id()), hidesComparisons)
+              ? new TraineeFilter(frozen, own, with(ownFaults, f.id()), hidesComparisons, dark)
               : this;
       default -> this;
     };
@@ -112,7 +130,7 @@ public record TraineeFilter(
     }
     Set<NodeId> next = new HashSet<>(frozen);
     next.remove(node);
-    return new TraineeFilter(next, own, ownFaults, hidesComparisons);
+    return new TraineeFilter(next, own, ownFaults, hidesComparisons, dark);
   }
 
   private static <T> Set<T> with(Set<T> set, T one) {
@@ -149,28 +167,31 @@ public record TraineeFilter(
       case Fact.FaultsRearmed f -> isOwn(record.cause()) ? f : null;
       case Fact.WorkloadChanged f -> record.cause() == null || isOwn(record.cause()) ? f : null;
 
+      case Fact.SystemChanged f -> new Fact.SystemChanged(f.system().withoutCauses());
+      case Fact.NodeKilled f when dark.contains(f.node()) -> null;
+
       // Reports of nodes
-      case Fact.RoleChanged f -> unlessFrozen(f.node(), f);
-      case Fact.TermAdvanced f -> unlessFrozen(f.node(), f);
-      case Fact.LeaderElected f -> unlessFrozen(f.node(), f);
-      case Fact.LeaderReady f -> unlessFrozen(f.node(), f);
-      case Fact.SteppedDown f -> unlessFrozen(f.node(), f);
-      case Fact.NodeLevels f -> unlessFrozen(f.node(), f);
-      case Fact.LogCompacted f -> unlessFrozen(f.node(), f);
-      case Fact.LogShape f -> unlessFrozen(f.node(), f);
-      case Fact.LogBlock f -> unlessFrozen(f.node(), f);
-      case Fact.LogEntries f -> unlessFrozen(f.node(), f);
-      case Fact.Replication f -> unlessFrozen(f.leader(), f);
-      case Fact.LeaderHeard f -> unlessFrozen(f.node(), f);
-      case Fact.ElectionTimer f -> unlessFrozen(f.node(), f);
-      case Fact.VoteRefused f -> unlessFrozen(f.node(), f);
+      case Fact.RoleChanged f -> unlessSilent(f.node(), f);
+      case Fact.TermAdvanced f -> unlessSilent(f.node(), f);
+      case Fact.LeaderElected f -> unlessSilent(f.node(), f);
+      case Fact.LeaderReady f -> unlessSilent(f.node(), f);
+      case Fact.SteppedDown f -> unlessSilent(f.node(), f);
+      case Fact.NodeLevels f -> unlessSilent(f.node(), f);
+      case Fact.LogCompacted f -> unlessSilent(f.node(), f);
+      case Fact.LogShape f -> unlessSilent(f.node(), f);
+      case Fact.LogBlock f -> unlessSilent(f.node(), f);
+      case Fact.LogEntries f -> unlessSilent(f.node(), f);
+      case Fact.Replication f -> unlessSilent(f.leader(), f);
+      case Fact.LeaderHeard f -> unlessSilent(f.node(), f);
+      case Fact.ElectionTimer f -> unlessSilent(f.node(), f);
+      case Fact.VoteRefused f -> unlessSilent(f.node(), f);
       case Fact.DiskLatency f -> f;
       case Fact.DiskSpace f -> f;
-      case Fact.ConfigurationChanged f -> unlessFrozen(f.node(), f);
-      case Fact.MessageSent f -> unlessFrozen(f.from(), f);
-      case Fact.MessageAnswered f -> unlessFrozen(f.from(), f);
-      case Fact.MessageUnanswered f -> unlessFrozen(f.from(), f);
-      case Fact.ReplicaDigest f -> hidesComparisons ? null : unlessFrozen(f.node(), f);
+      case Fact.ConfigurationChanged f -> unlessSilent(f.node(), f);
+      case Fact.MessageSent f -> unlessSilent(f.from(), f);
+      case Fact.MessageAnswered f -> unlessSilent(f.from(), f);
+      case Fact.MessageUnanswered f -> unlessSilent(f.from(), f);
+      case Fact.ReplicaDigest f -> hidesComparisons ? null : unlessSilent(f.node(), f);
       case Fact.ReplicasDiffer _, Fact.KeysDiffer _ -> hidesComparisons ? null : fact;
       case Fact.Traffic f -> filterTraffic(f);
       case Fact.Suspicions f -> filterSuspicions(f);
@@ -293,6 +314,9 @@ public record TraineeFilter(
     if (phrase.is(Explanation.ALL_MUST_BE_LINKED)) {
       return Explanation.ALL_MUST_ANSWER.of();
     }
+    if (phrase.is(Explanation.SITE_IS_LOST) || phrase.is(Explanation.SITE_IS_CUT)) {
+      return new Phrase(Explanation.SITE_DOES_NOT_ANSWER, phrase.arguments());
+    }
     // Either sentence would tell a frozen node from one that is cut off.
     if ((phrase.is(Explanation.IS_FROZEN) || phrase.is(Explanation.NOT_RUNNING))
         && frozen.stream().anyMatch(node -> phrase.arguments().contains(node.toString()))) {
@@ -305,20 +329,22 @@ public record TraineeFilter(
             .toList());
   }
 
-  private @Nullable Fact unlessFrozen(NodeId node, Fact fact) {
-    return frozen.contains(node) ? null : fact;
+  private @Nullable Fact unlessSilent(NodeId node, Fact fact) {
+    return isSilent(node) ? null : fact;
+  }
+
+  private boolean isSilent(NodeId node) {
+    return frozen.contains(node) || dark.contains(node);
   }
 
   /** The sending node counts the messages of a link. */
   private Fact filterTraffic(Fact.Traffic f) {
-    List<LinkTraffic> visible =
-        f.links().stream().filter(link -> !frozen.contains(link.from())).toList();
+    List<LinkTraffic> visible = f.links().stream().filter(link -> !isSilent(link.from())).toList();
     return new Fact.Traffic(f.periodMs(), visible);
   }
 
   private Fact filterSuspicions(Fact.Suspicions f) {
-    List<LinkSuspicion> visible =
-        f.links().stream().filter(link -> !frozen.contains(link.by())).toList();
+    List<LinkSuspicion> visible = f.links().stream().filter(link -> !isSilent(link.by())).toList();
     return new Fact.Suspicions(visible);
   }
 }

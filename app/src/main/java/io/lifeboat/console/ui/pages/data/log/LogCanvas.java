@@ -5,6 +5,7 @@ import io.lifeboat.console.ui.kit.control.Keystrokes;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.LogMsg;
 import io.lifeboat.console.ui.kit.theme.Appearance;
+import io.lifeboat.console.ui.kit.theme.Fonts;
 import io.lifeboat.console.ui.pages.data.log.LogViewModel.Row;
 import java.util.List;
 import java.util.OptionalLong;
@@ -110,7 +111,11 @@ final class LogCanvas extends Region {
   }
 
   LogLayout geometry() {
-    return new LogLayout(getWidth(), getHeight(), model.rows().size(), fontSize());
+    double nameWidth =
+        Fonts.widest(
+            model.rows().stream().map(row -> i18n.nameOf(row.node())),
+            Fonts.bold(fontSize() * LogLayout.NAME));
+    return new LogLayout(getWidth(), getHeight(), model.rows().size(), fontSize(), nameWidth);
   }
 
   private double fontSize() {

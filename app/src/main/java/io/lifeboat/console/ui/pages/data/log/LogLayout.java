@@ -4,15 +4,24 @@ package io.lifeboat.console.ui.pages.data.log;
  * The layout of the canvas: the index axis, then a row for each node with its name on the left.
  *
  * @param px the size of normal text
+ * @param nameWidth of the longest name of a node
  */
-record LogLayout(double width, double height, int rows, double px) {
+record LogLayout(double width, double height, int rows, double px, double nameWidth) {
+  /** The size of the names, in that of normal text. */
+  static final double NAME = 1.45;
+
   private static final double AXIS = 1.8;
   private static final double LEAST_ROW = 1.7;
   private static final double LARGEST_ROW = 5.5;
 
+  /** Where the roles start, after the names. */
+  double rolesLeft() {
+    return Math.max(px * 3.4, px * 1.4 + nameWidth);
+  }
+
   /** Where the cells start. */
   double left() {
-    return Math.round(px * 12);
+    return Math.round(rolesLeft() + px * 8.6);
   }
 
   double cellsWidth() {

@@ -115,12 +115,16 @@ final class LogPainter {
       g.fillRect(2, layout.cellTop(at), 3, layout.cellHeight());
     }
     g.setTextAlign(TextAlignment.LEFT);
-    g.setFont(Fonts.bold(px * 1.45));
+    g.setFont(Fonts.bold(px * LogLayout.NAME));
     g.setFill(row.leads() ? palette.leader() : row.running() ? palette.text() : palette.alarm());
-    g.fillText(row.node().value(), px * 0.8, y);
+    g.fillText(i18n.nameOf(row.node()), px * 0.8, y);
     g.setFont(normal);
     g.setFill(palette.muted());
-    g.fillText(i18n.text(row.role()), px * 3.4, y, layout.left() - px * 4);
+    g.fillText(
+        i18n.text(row.role()),
+        layout.rolesLeft(),
+        y,
+        layout.left() - layout.rolesLeft() - px * 0.6);
   }
 
   // Cells and bands

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.pages.data.log;
 
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.ui.kit.control.Canvases;
 import io.lifeboat.console.ui.kit.i18n.I18n;
@@ -100,10 +101,14 @@ public final class LogTailsView extends Region {
 
   private void paint(GraphicsContext g, LogTails.Row row, double y, double step, double em) {
     Palette palette = appearance.theme().palette();
+    double names =
+        Math.max(
+            NAME_EMS * em,
+            em / 2 + Fonts.widest(NodeId.ALL.stream().map(i18n::nameOf), Fonts.bold(em)));
     g.setFont(Fonts.bold(em));
     g.setFill(row.runs() ? palette.text() : palette.alarm());
     g.setTextAlign(TextAlignment.LEFT);
-    g.fillText(row.node().toString(), 0, y + step / 2);
+    g.fillText(i18n.nameOf(row.node()), 0, y + step / 2);
     g.setFont(row.differs() ? Fonts.bold(em) : Fonts.of(em));
     g.setFill(row.differs() ? palette.riskText() : palette.muted());
     g.setTextAlign(TextAlignment.RIGHT);
@@ -114,24 +119,24 @@ public final class LogTailsView extends Region {
       g.setTextAlign(TextAlignment.LEFT);
       g.fillText(
           i18n.text(PictureMsg.LOGS_ENDS_AT, row.lastIndex()),
-          NAME_EMS * em,
+          names,
           y + step / 2,
-          getWidth() - (NAME_EMS + CHECKSUM_EMS) * em);
+          getWidth() - names - CHECKSUM_EMS * em);
       return;
     }
-    double width = Math.floor((getWidth() - (NAME_EMS + CHECKSUM_EMS) * em) / (COLUMNS + 1));
+    double width = Math.floor((getWidth() - names - CHECKSUM_EMS * em) / (COLUMNS + 1));
     // The log of a node that is down is only its last report.
     g.setGlobalAlpha(row.runs() ? 1 : DOWN_OPACITY);
     for (int i = 0; i < COLUMNS; i++) {
       boolean right = shown.isBroken() && i >= COLUMNS / 2;
-      double x = Math.round(NAME_EMS * em) + (right ? i + 1 : i) * width;
+      double x = Math.round(names) + (right ? i + 1 : i) * width;
       paint(g, row.entries().get(i), new BoundingBox(x, y + 2, width - 2, step - 4));
     }
     g.setGlobalAlpha(1);
     if (shown.isBroken()) {
       g.setFill(palette.muted());
       g.setTextAlign(TextAlignment.CENTER);
-      g.fillText("…", NAME_EMS * em + (COLUMNS + 1) * width / 2 - 1, y + step / 2, width);
+      g.fillText("…", names + (COLUMNS + 1) * width / 2 - 1, y + step / 2, width);
     }
   }
 

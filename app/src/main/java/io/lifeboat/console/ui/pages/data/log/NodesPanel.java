@@ -71,12 +71,12 @@ final class NodesPanel extends VBox {
     // A node's zeros mean nothing until it first joins.
     boolean silent = !node.canParticipate() && node.term() == 0 && log.lastIndex() == 0;
     return List.of(
-        node.node() + " " + i18n.text(NodeFormatter.role(node)),
+        i18n.nameOf(node.node()) + " " + i18n.text(NodeFormatter.role(node)),
         silent ? NOT_KNOWN : formatNumber(node.term()),
         VoteTally.voteOf(state.elections(), node.node(), node.term())
-            .map(NodeId::toString)
+            .map(i18n::nameOf)
             .orElse(NOT_KNOWN),
-        node.canParticipate() && belief != null ? belief.toString() : "–",
+        node.canParticipate() && belief != null ? i18n.nameOf(belief) : "–",
         silent ? NOT_KNOWN : formatNumber(log.commitIndex()),
         silent ? NOT_KNOWN : formatNumber(log.appliedIndex()),
         silent ? NOT_KNOWN : formatNumber(log.lastIndex()),

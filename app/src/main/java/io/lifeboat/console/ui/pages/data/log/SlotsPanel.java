@@ -105,10 +105,10 @@ public final class SlotsPanel extends Sheet {
         .orElse(named);
   }
 
-  private static List<SlotGrid.NamedRow> toNamedRows(Collection<SlotRow> rows) {
+  private List<SlotGrid.NamedRow> toNamedRows(Collection<SlotRow> rows) {
     return rows.stream()
         .sorted(Comparator.comparing(SlotRow::node))
-        .map(row -> new SlotGrid.NamedRow(row.node().value(), row))
+        .map(row -> new SlotGrid.NamedRow(i18n.nameOf(row.node()), row))
         .toList();
   }
 }

@@ -82,14 +82,14 @@ final class BreakCard extends Card {
       case CHANGE_VALUE ->
           NotOffered.by(state.run().engine(), inStore).isEmpty()
               ? inStore
-              : NemesisCommand.ChangeState.ofPrice(node, false);
+              : NemesisCommand.ChangeState.ofSample(state.system(), node, false);
       case DAMAGE_FILE -> new NemesisCommand.DamageFiles(node, FileDamage.FLIP_BITS, 0, 1, false);
       default -> new NemesisCommand.WipeDisk(node, false);
     };
   }
 
   void show(ConsoleState state, List<NodeId> members) {
-    victim.show(i18n.text(ReplicasMsg.A_FOLLOWER), members);
+    victim.show(i18n.text(ReplicasMsg.A_FOLLOWER), members, i18n);
     buttons.forEach((fault, button) -> {
       Optional<ActionItem> item = item(fault);
       button.show(

@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.pages.data.replicas;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,9 +17,9 @@ final class NodeChooser extends ChoiceBox<String> {
   }
 
   /** Keeps the selection while that node has a column. */
-  void show(String role, List<NodeId> members) {
+  void show(String role, List<NodeId> members, I18n i18n) {
     List<String> items =
-        Stream.concat(Stream.of(role), members.stream().map(NodeId::value)).toList();
+        Stream.concat(Stream.of(role), members.stream().map(i18n::nameOf)).toList();
     if (!items.equals(getItems())) {
       int place = chosen().map(members::indexOf).orElse(-1) + 1;
       nodes = members;
@@ -28,6 +29,7 @@ final class NodeChooser extends ChoiceBox<String> {
   }
 
   Optional<NodeId> chosen() {
-    return nodes.stream().filter(node -> node.value().equals(getValue())).findFirst();
+    int place = getSelectionModel().getSelectedIndex();
+    return place > 0 ? Optional.of(nodes.get(place - 1)) : Optional.empty();
   }
 }

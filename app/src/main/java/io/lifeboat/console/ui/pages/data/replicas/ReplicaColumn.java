@@ -10,6 +10,8 @@ import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Card;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.RoleMark;
+import io.lifeboat.console.ui.kit.control.Tooltips;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.function.Supplier;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -42,6 +45,8 @@ final class ReplicaColumn extends Card {
 
   private final NodeId node;
   private final Actions actions;
+  private static final double NAME_INSETS = 12;
+
   private final I18n i18n;
   private final FontIcon crown = new FontIcon(MaterialDesignC.CROWN);
   private final Label name = Labels.plain("replica-name");
@@ -61,8 +66,16 @@ final class ReplicaColumn extends Card {
     setId("replica-" + node);
     getStyleClass().add("replica");
     HBox.setHgrow(this, Priority.ALWAYS);
-    name.setText(node.value());
+    name.setText(i18n.nameOf(node));
     name.setMinWidth(USE_PREF_SIZE);
+    // A long name gets smaller type, and then loses its middle, because names differ at the end.
+    if (!RoleMark.hasRoomFor(name.getText())) {
+      name.getStyleClass().add("long-name");
+      name.setMinWidth(0);
+      name.maxWidthProperty().bind(widthProperty().subtract(NAME_INSETS));
+      name.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+      name.setTooltip(Tooltips.of(name.getText()));
+    }
     verdict.setId("verdict-" + node);
     FlowPane title = new FlowPane(name, verdict);
     title.getStyleClass().addAll("replica-row", "name-row");

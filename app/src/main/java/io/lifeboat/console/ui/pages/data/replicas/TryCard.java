@@ -161,7 +161,7 @@ final class TryCard extends Card {
   }
 
   void show(ConsoleState state, List<NodeId> members) {
-    source.show(i18n.text(ReplicasMsg.THE_LEADER), members);
+    source.show(i18n.text(ReplicasMsg.THE_LEADER), members, i18n);
     showSide(state);
     if (!Objects.equals(request, state.detection().replicas().request())) {
       request = state.detection().replicas().request();

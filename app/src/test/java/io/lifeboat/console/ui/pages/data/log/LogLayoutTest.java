@@ -16,7 +16,7 @@ class LogLayoutTest {
 
     for (double height :
         new double[] {least, least * 1.3, LogLayout.preferredHeight(rows, px), 900}) {
-      LogLayout layout = new LogLayout(600, height, rows, px);
+      LogLayout layout = new LogLayout(600, height, rows, px, 0);
       assertThat(layout.rowTop(layout.rows())).isLessThanOrEqualTo(height);
       for (int row = 0; row < rows; row++) {
         assertThat(layout.rowAt(layout.rowTop(row) + 1)).isEqualTo(row);
@@ -28,7 +28,7 @@ class LogLayoutTest {
 
   @Test
   void hitTestsAxisAndRows() {
-    LogLayout layout = new LogLayout(600, 300, 3, 13);
+    LogLayout layout = new LogLayout(600, 300, 3, 13, 0);
 
     assertThat(layout.rowAt(layout.rowTop(0) - 1)).isEqualTo(-1);
     assertThat(layout.rowAt(layout.rowTop(layout.rows()) + 1)).isEqualTo(-1);
@@ -38,7 +38,7 @@ class LogLayoutTest {
 
   @Test
   void tinyViewKeepsPositiveWidth() {
-    assertThat(new LogLayout(10, 10, 0, 13).cellsWidth()).isEqualTo(1);
-    assertThat(new LogLayout(10, 10, 0, 13).rowAt(60)).isEqualTo(-1);
+    assertThat(new LogLayout(10, 10, 0, 13, 0).cellsWidth()).isEqualTo(1);
+    assertThat(new LogLayout(10, 10, 0, 13, 0).rowAt(60)).isEqualTo(-1);
   }
 }

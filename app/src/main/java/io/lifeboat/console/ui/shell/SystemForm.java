@@ -1,0 +1,201 @@
+package io.lifeboat.console.ui.shell;
+
+import io.lifeboat.cluster.degradation.ShopRequest;
+import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.SystemDescription;
+import io.lifeboat.cluster.scenario.SystemFormat;
+import io.lifeboat.console.application.command.SystemDraft;
+import io.lifeboat.console.application.files.AtomicFile;
+import io.lifeboat.console.application.files.FileErrorText;
+import io.lifeboat.console.application.state.CustomerExperience;
+import io.lifeboat.console.application.state.narration.SiteFormatter;
+import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.SiteMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.ui.kit.control.Buttons;
+import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.files.FilePicker;
+import io.lifeboat.console.ui.kit.i18n.I18n;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javafx.application.Platform;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleGroup;
+import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/** The part of the form for a new cluster that describes the user's own system. */
+final class SystemForm extends VBox {
+  private static final int PAIRS_IN_ROW = 2;
+
+  private final I18n i18n;
+  private final ObservableValue<EngineKind> engine;
+  private final TextField name = new TextField();
+  private final GridPane siteGrid = new GridPane(8, 4);
+  private final GridPane tripGrid = new GridPane(8, 4);
+  private final List<TextField> requests = new ArrayList<>();
+  private final List<SiteRow> rows = new ArrayList<>();
+  private final Label outlook = Labels.withId(Labels.wrapping(), "system-outlook");
+  private final Label saved = Labels.withId(Labels.wrapping("muted"), "system-saved");
+  private final ObjectProperty<@Nullable SystemDescription> system = new SimpleObjectProperty<>();
+  private Map<String, String> keys = Map.of();
+
+  SystemForm(I18n i18n, FilePicker files, ObservableValue<EngineKind> engine) {
+    super(6);
+    this.engine = engine;
+    engine.subscribe(this::check);
+    this.i18n = i18n;
+    name.setId("system-name");
+    name.setPromptText(i18n.text(SiteMsg.SYSTEM_NAME));
+    name.setAccessibleText(i18n.text(SiteMsg.SYSTEM_NAME));
+    name.textProperty().subscribe(this::check);
+    HBox requestRow = new HBox(6);
+    for (ShopRequest request : ShopRequest.values()) {
+      TextField field = new TextField();
+      field.setId("request-" + EnumNames.kebabCase(request));
+      field.setPromptText(Messages.of(i18n.language()).format(CustomerExperience.nameOf(request)));
+      field.setAccessibleText(field.getPromptText());
+      field.setPrefColumnCount(10);
+      field.textProperty().subscribe(this::check);
+      requests.add(field);
+      requestRow.getChildren().add(field);
+    }
+    Button save = Buttons.of("system-save", i18n.bind(SiteMsg.SAVE), () -> save(files));
+    save.disableProperty().bind(system.isNull());
+    save.setMinWidth(USE_PREF_SIZE);
+    outlook.setMinHeight(USE_PREF_SIZE);
+    HBox title = new HBox(12, heading(SiteMsg.YOUR_SYSTEM), name);
+    title.setAlignment(Pos.CENTER_LEFT);
+    getChildren()
+        .addAll(
+            title,
+            siteGrid,
+            heading(SiteMsg.ROUND_TRIPS),
+            tripGrid,
+            heading(SiteMsg.REQUEST_NAMES),
+            requestRow,
+            outlook,
+            new HBox(8, save, saved));
+  }
+
+  /** It is null while the fields have a mistake. */
+  ObservableValue<@Nullable SystemDescription> system() {
+    return system;
+  }
+
+  /** Fills the fields that are no part of a layout. */
+  void showNames(SystemDescription from) {
+    keys = from.keys();
+    name.setText(from.name());
+    for (int i = 0; i < requests.size(); i++) {
+      requests.get(i).setText(from.requests().getOrDefault(SystemFormat.REQUESTS.get(i), ""));
+    }
+  }
+
+  void showSites(SystemDescription layout) {
+    rows.clear();
+    siteGrid.getChildren().clear();
+    tripGrid.getChildren().clear();
+    siteGrid.addRow(
+        0,
+        Stream.of(SiteMsg.SITE_NAME, SiteMsg.NODE_COUNT, SiteMsg.NODE_NAMES, SiteMsg.HAS_CLIENTS)
+            .map(key -> Labels.line(i18n.text(key), "muted"))
+            .toArray(Node[]::new));
+    ToggleGroup homes = new ToggleGroup();
+    for (int i = 0; i < layout.sites().size(); i++) {
+      SiteRow row = new SiteRow(layout, i, homes, this::check);
+      describe(row.name, SiteMsg.SITE_NAME, row);
+      describe(row.count, SiteMsg.NODE_COUNT, row);
+      describe(row.nodes, SiteMsg.NODE_NAMES, row);
+      describe(row.clients, SiteMsg.HAS_CLIENTS, row);
+      siteGrid.addRow(i + 1, row.name, row.count, row.nodes, row.clients);
+      addRoundTrips(row);
+      rows.add(row);
+    }
+    homes.selectedToggleProperty().subscribe(this::check);
+    check();
+  }
+
+  private void describe(Node field, SiteMsg what, SiteRow row) {
+    field
+        .accessibleTextProperty()
+        .bind(row.name.textProperty().map(site -> i18n.text(SiteMsg.SPACED, site, what)));
+  }
+
+  private void addRoundTrips(SiteRow row) {
+    for (int i = 0; i < rows.size(); i++) {
+      TextField earlier = rows.get(i).name;
+      Label pair =
+          Labels.line(
+              Bindings.createStringBinding(
+                  () -> i18n.text(SiteMsg.PAIR, earlier.getText(), row.name.getText()),
+                  earlier.textProperty(),
+                  row.name.textProperty()));
+      pair.setLabelFor(row.roundTrips.get(i));
+      row.roundTrips.get(i).setMinWidth(USE_PREF_SIZE);
+      tripGrid.addRow(
+          tripGrid.getChildren().size() / (2 * PAIRS_IN_ROW), pair, row.roundTrips.get(i));
+    }
+  }
+
+  private void check() {
+    SystemDraft draft =
+        new SystemDraft(
+            name.getText(),
+            rows.stream().map(SiteRow::draft).toList(),
+            requests.stream().map(TextField::getText).toList(),
+            keys);
+    switch (draft.check()) {
+      case SystemDraft.Result.Valid(SystemDescription valid) -> {
+        system.set(valid);
+        outlook.setText(
+            SiteFormatter.forecast(valid, engine.getValue()).map(i18n::text).orElse(""));
+      }
+      case SystemDraft.Result.Invalid(Text reason) -> {
+        system.set(null);
+        outlook.setText(i18n.text(reason));
+      }
+    }
+    outlook
+        .getStyleClass()
+        .setAll("label", system.get() == null ? "system-mistake" : "system-outlook");
+    saved.setText("");
+  }
+
+  private void save(FilePicker files) {
+    String text = SystemFormat.write(Objects.requireNonNull(system.get()));
+    files
+        .save(getScene().getWindow(), i18n.text(SiteMsg.FILE_KIND), ".json", "system.json")
+        .ifPresent(file -> Thread.ofPlatform().name("save-system").start(() -> write(file, text)));
+  }
+
+  private void write(Path file, String text) {
+    try {
+      AtomicFile.write(file, text);
+      Platform.runLater(
+          () -> saved.setText(i18n.text(SiteMsg.SAVED, String.valueOf(file.getFileName()))));
+    } catch (IOException e) {
+      Platform.runLater(() -> saved.setText(i18n.text(SiteMsg.NOT_SAVED, FileErrorText.of(e))));
+    }
+  }
+
+  private Label heading(SiteMsg text) {
+    return Labels.line(i18n.text(text), "panel-heading");
+  }
+}
