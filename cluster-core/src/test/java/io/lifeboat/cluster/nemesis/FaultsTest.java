@@ -66,8 +66,6 @@ public class FaultsTest {
     Arguments arguments =
         new Arguments(
                 Map.of(
-                    "site",
-                    "Paris",
                     "groupA",
                     Set.of(NodeId.of(1)),
                     "groupB",
@@ -89,6 +87,7 @@ public class FaultsTest {
                     "key",
                     "k"))
             .with("shape", DelayShape.UNIFORM)
+            .with(Arguments.SITE, "Paris")
             .with(Arguments.NODE, fault.description().targets().isNode() ? N2 : null);
     for (Parameter parameter : fault.description().parameters()) {
       arguments = arguments.with(parameter.name(), parameter.usual());
