@@ -128,6 +128,12 @@ public sealed interface Fact {
   @JsonTypeName("system-changed")
   record SystemChanged(SystemDescription system) implements Fact {}
 
+  /**
+   * The first leader has been moved to the clients. That belongs to the start: it is no failover.
+   */
+  @JsonTypeName("leader-placed")
+  record LeaderPlaced() implements Fact {}
+
   @JsonTypeName("cluster-stopped")
   record ClusterStopped() implements Fact {}
 

@@ -157,6 +157,9 @@ public final class FailoverTracker {
     return switch (record.fact()) {
       case Fact.ClusterStarting f -> with(lossContext.restart(f.electionTimeoutMs()));
       case Fact.HistoryRestarted _ -> closeFailovers(Leadership.NONE);
+      case Fact.LeaderPlaced _ ->
+          new FailoverTracker(
+              lossContext, suspects, tallies.withoutLoss(), leadership, List.of(), null, null, 0);
       case Fact.NodeKilled f ->
           onProcessLost(
               f.node(), f.exited() == null ? FailoverCause.KILL : FailoverCause.EXIT, previous, at);

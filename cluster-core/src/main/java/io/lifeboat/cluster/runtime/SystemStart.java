@@ -3,8 +3,10 @@ package io.lifeboat.cluster.runtime;
 import io.lifeboat.cluster.client.ClientAnswer;
 import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.client.ClientRequest;
+import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.concurrent.Futures;
 import io.lifeboat.cluster.engine.NodeProcess;
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.membership.LeadershipTransfers;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.node.ClusterContext;
@@ -35,9 +37,15 @@ record SystemStart(ClusterContext context, ClientPort clients) {
     }
     return context
         .call(() -> moveLeader(TRIES))
+        .thenCompose(_ -> context.call(this::reportLeader))
         .thenCompose(_ ->
             Futures.allOf(
                 keys.entrySet().stream().map(key -> write(key.getKey(), key.getValue(), TRIES))));
+  }
+
+  private CompletableFuture<Outcome> reportLeader() {
+    context.publish(new Fact.LeaderPlaced(), null);
+    return Outcomes.ok();
   }
 
   private CompletableFuture<Void> moveLeader(int tries) {

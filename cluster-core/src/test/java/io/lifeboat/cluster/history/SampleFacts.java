@@ -165,6 +165,7 @@ public final class SampleFacts {
             N2, 22, 3, 1, 1, List.of(new SlotRow(N1, 7, "D.a")), new SlotRow(N2, 7, "DNa")));
     facts.add(new Fact.BallotOvertaken(N1, 21, N2, 22));
     facts.add(new Fact.NodesHosted(Map.of(N1, "a")));
+    facts.add(new Fact.LeaderPlaced());
     Site east = new Site("East", List.of(N1), Map.of("West", 60), true, Site.Status.UP);
     Site west = new Site("West", List.of(N2), Map.of("East", 60), false, Site.Status.LOST);
     facts.add(

@@ -9,7 +9,9 @@ import io.lifeboat.cluster.client.ClientRequest;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.fact.ClusterState;
+import io.lifeboat.cluster.fact.FailoverTracker;
 import io.lifeboat.cluster.model.Algorithm;
+import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.TimeMode;
@@ -25,6 +27,7 @@ final class SiteRun implements AutoCloseable {
 
   final EmbeddedCluster cluster;
   private ClusterState state = ClusterState.BLANK;
+  private FailoverTracker tracker = FailoverTracker.start();
 
   SiteRun(SystemDescription system, Algorithm algorithm, long seed) {
     cluster =
@@ -37,6 +40,7 @@ final class SiteRun implements AutoCloseable {
                     ClusterConfig.heartbeatMsFor(system))
                 .withTime(TimeMode.SIMULATED));
     cluster.subscribe(record -> state = state.next(record.fact(), record.atMicros()));
+    cluster.subscribe(record -> tracker = tracker.next(record));
     cluster.environment().join(cluster.start());
     pass(Duration.ofSeconds(1));
   }
@@ -47,6 +51,10 @@ final class SiteRun implements AutoCloseable {
 
   ClusterState state() {
     return state;
+  }
+
+  List<Failover> failovers() {
+    return tracker.failovers();
   }
 
   void pass(Duration time) {

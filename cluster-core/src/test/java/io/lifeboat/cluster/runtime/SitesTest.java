@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
+import io.lifeboat.cluster.model.Failover;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Site;
 import io.lifeboat.cluster.model.SystemDescription;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters with sites, in simulated time. */
 @Tag("integration")
@@ -40,6 +42,17 @@ class SitesTest {
 
       assertThat(run.state().leader()).isIn(FRA_1, NodeId.of(2));
       assertThat(run.measureWriteMs()).isBetween(10.0, 13.0);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4})
+  void movingFirstLeaderToClientsIsNoFailover(long seed) {
+    try (SiteRun run = new SiteRun(SystemFiles.exampleWith(3), Algorithm.RAFT, seed)) {
+      assertThat(run.failovers()).isEmpty();
+
+      run.ok(new NemesisCommand.LoseSite("Frankfurt", 0));
+      assertThat(run.failovers()).extracting(Failover::number).containsExactly(1);
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.MissingResourceException;
 import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,9 @@ import org.slf4j.LoggerFactory;
 public final class Messages {
   private static final Logger log = LoggerFactory.getLogger(Messages.class);
   private static final Pattern HAN_SPACE_HAN = Pattern.compile("(?<=\\p{IsHan}) (?=\\p{IsHan})");
+
+  private static final Pattern UNQUOTED_NODE =
+      Pattern.compile("(?<=^|[ (\\[])n[1-9]\\b(?![/\"”-])");
 
   /** A noncharacter, which Unicode reserves for such internal use. */
   private static final char PROTECTED_SPACE = '\uFDD0';
@@ -81,6 +85,13 @@ public final class Messages {
 
   public String nameOf(NodeId node) {
     return system.nameOf(node);
+  }
+
+  /** Gives the nodes their names in a sentence from a report, which has their ids. */
+  public String nameNodesIn(String sentence) {
+    return UNQUOTED_NODE
+        .matcher(sentence)
+        .replaceAll(id -> Matcher.quoteReplacement(nameOf(new NodeId(id.group()))));
   }
 
   public Language language() {

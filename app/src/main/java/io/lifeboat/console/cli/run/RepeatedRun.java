@@ -145,7 +145,7 @@ final class RepeatedRun {
         + "  "
         + check.name()
         + "  "
-        + check.evidence();
+        + messages.nameNodesIn(check.evidence());
   }
 
   private void finish(int times) throws UserErrorException {

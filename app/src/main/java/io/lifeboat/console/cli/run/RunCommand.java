@@ -151,7 +151,7 @@ public final class RunCommand extends BaseCommand {
                   ToleranceOptions.config(scenario, seed).withDataDirectory(directory),
                   history,
                   report)
-              : new RepeatedRun(runner, directory, report, messages)
+              : new RepeatedRun(runner, directory, report, messages.forSystem(scenario.system()))
                   .run(scenario, seed, times, verbosity(), history));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

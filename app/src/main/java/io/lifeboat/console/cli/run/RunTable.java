@@ -148,7 +148,7 @@ record RunTable(PrintWriter out, Messages messages) {
               + "  "
               + Columns.padRight(check.name(), nameWidth)
               + "  "
-              + check.evidence());
+              + messages.nameNodesIn(check.evidence()));
     }
   }
 

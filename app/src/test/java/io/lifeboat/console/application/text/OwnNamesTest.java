@@ -30,6 +30,12 @@ class OwnNamesTest {
         .isEqualTo("fra-1 now has n2 for n1 instead of x");
   }
 
+  @Test
+  void evidenceNamesNodesButKeepsQuotedKeys() throws BadScenarioException {
+    assertThat(messages(Language.ENGLISH).nameNodesIn("n1 lost \"n1\" of [n2, n3], see n1/log."))
+        .isEqualTo("fra-1 lost \"n1\" of [一号, n3], see n1/log.");
+  }
+
   @ParameterizedTest
   @EnumSource
   void nameOfRequestStaysText(Language language) throws BadScenarioException {

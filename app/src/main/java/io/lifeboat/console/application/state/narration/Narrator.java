@@ -76,6 +76,7 @@ public final class Narrator {
       case Fact.ConnectionRefused f -> DeploymentEvents.describeRefusal(f);
       case Fact.Level _,
           Fact.SystemChanged _,
+          Fact.LeaderPlaced _,
           Fact.ElectionTimer _,
           Fact.OutputSampled _,
           Fact.SnapshotsChecked _,

@@ -172,6 +172,7 @@ record FactRouter(StateBuilder builder) {
           builder.detection = DetectionReducer.onBackupsCounted(builder.detection, f);
       case Fact.BackupRestored _,
           Fact.SystemChanged _,
+          Fact.LeaderPlaced _,
           Fact.HistoryResumed _,
           Fact.SnapshotsChecked _ -> {}
       case Fact.CommandRequested f -> onCommandRequested(f);

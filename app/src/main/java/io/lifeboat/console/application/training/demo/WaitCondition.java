@@ -57,7 +57,7 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
       case CAUGHT_UP ->
           areAllNodesRunning(state)
               && hasReadyLeader(state)
-              && state.nodes().stream().allMatch(node -> node.commitIndex() >= committed);
+              && state.remainingNodes().stream().allMatch(node -> node.commitIndex() >= committed);
       case DIFFERENT -> state.detection().difference() != null;
       case REPAIRED -> areAllNodesRunning(state) && isIntact(state);
       case AGREE -> isIntact(state) && areReplicasConsistent(state);
@@ -86,7 +86,7 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
   }
 
   private static boolean areAllNodesRunning(ConsoleState state) {
-    return state.nodes().stream().allMatch(ObservedNode::canParticipate);
+    return state.remainingNodes().stream().allMatch(ObservedNode::canParticipate);
   }
 
   /** Whether no damage is known and no repair is in progress. */
@@ -99,7 +99,7 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
 
   private static boolean areReplicasConsistent(ConsoleState state) {
     return state.detection().difference() == null
-        && state.nodes().stream()
+        && state.remainingNodes().stream()
             .allMatch(
                 node -> state.detection().stateOf(node.node()).integrity() == Integrity.INTACT);
   }

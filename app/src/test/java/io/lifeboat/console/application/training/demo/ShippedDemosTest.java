@@ -123,7 +123,7 @@ class ShippedDemosTest {
         "all nodes run, and one leads",
         CALM,
         state ->
-            state.nodes().stream().allMatch(node -> node.status() == NodeStatus.RUNNING)
+            state.remainingNodes().stream().allMatch(node -> node.status() == NodeStatus.RUNNING)
                 && state.service().leaderReady()
                 && state.service().status() == ServiceStatus.UP);
     played.await(

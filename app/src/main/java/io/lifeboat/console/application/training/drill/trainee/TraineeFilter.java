@@ -198,6 +198,7 @@ public record TraineeFilter(
 
       // Observations and actions from outside
       case Fact.ClusterStarting _,
+          Fact.LeaderPlaced _,
           Fact.NodeDied _,
           Fact.ConnectionRefused _,
           Fact.NodesHosted _,
