@@ -144,6 +144,9 @@ public record TraineeFilter(
   }
 
   private @Nullable Fact redact(FactRecord record) {
+    if (dark.stream().anyMatch(node -> node.value().equals(record.observer()))) {
+      return null;
+    }
     Fact fact = record.fact();
     return switch (fact) {
       // Commands of others, and their names
@@ -340,7 +343,10 @@ public record TraineeFilter(
 
   /** The sending node counts the messages of a link. */
   private Fact filterTraffic(Fact.Traffic f) {
-    List<LinkTraffic> visible = f.links().stream().filter(link -> !isSilent(link.from())).toList();
+    List<LinkTraffic> visible =
+        f.links().stream()
+            .filter(link -> !isSilent(link.from()) && !dark.contains(link.to()))
+            .toList();
     return new Fact.Traffic(f.periodMs(), visible);
   }
 
