@@ -50,7 +50,13 @@ class SitesInWindowTest extends GuiTest {
       fill("round-trip-0-1", "20");
       assertThat(textOf("system-outlook"))
           .startsWith("The cluster survives")
-          .endsWith("waits for Paris.");
+          .contains("waits for Paris.", "without Oslo", "If Oslo is only cut off");
+      choose("new-cluster-sites", 4);
+      assertThat(textOf("system-outlook")).isEqualTo("Give each site a name.");
+      choose("new-cluster-sites", 2);
+      choose("new-cluster-sites", 3);
+      assertThat(textOf("system-outlook")).contains("without Oslo", "without Virginia");
+      assertThat(textOf("new-cluster-pace")).contains("0.9 to 1.8 s");
       click("new-cluster-start");
 
       await(
@@ -61,6 +67,9 @@ class SitesInWindowTest extends GuiTest {
       click("menu-lose-Oslo");
       await("the loss", () -> textOf("standing-Oslo").equals("down"));
       await("the others", () -> textOf("standing-Paris").equals("is needed"));
+      click("site-Oslo");
+      click("menu-back-Oslo");
+      await("its return", () -> textOf("standing-Oslo").equals("can be lost"));
     } finally {
       console.quit();
       Thread.setDefaultUncaughtExceptionHandler(before);

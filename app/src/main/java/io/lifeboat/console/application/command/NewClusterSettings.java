@@ -34,7 +34,16 @@ public record NewClusterSettings(
         wantsProcesses || (deployment.placement() != Placement.THREADS && !engine.isExternal()),
         state.degradation().tolerance() == ToleranceLevel.HIGH,
         state.electionTimeoutMs(),
-        state.system().asAtStart());
+        systemOf(state));
+  }
+
+  /** The sites keep the members that they have now, unless that leaves one of them empty. */
+  private static SystemDescription systemOf(ConsoleState state) {
+    return state.system().hasSites()
+            && SystemDraft.of(state.system(), state.members().voters()).check()
+                instanceof SystemDraft.Result.Valid(SystemDescription system)
+        ? system
+        : state.system().asAtStart();
   }
 
   /** The configuration of the new cluster, with a temporary directory. */

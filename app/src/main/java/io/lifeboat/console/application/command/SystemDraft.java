@@ -2,6 +2,8 @@ package io.lifeboat.console.application.command;
 
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Ints;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Site;
 import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.SystemFormat;
@@ -10,6 +12,9 @@ import io.lifeboat.cluster.text.KeywordMatcher;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,13 +40,51 @@ public record SystemDraft(
    * @param roundTrips to each earlier site
    */
   public record SiteDraft(
-      String name, String nodes, List<String> spares, boolean clients, List<String> roundTrips) {}
+      String name, String nodes, List<String> spares, boolean clients, List<String> roundTrips) {
+    /** A further site, of which nothing is known yet. */
+    public static SiteDraft blank(int earlierSites) {
+      return new SiteDraft("", "", List.of(), false, Collections.nCopies(earlierSites, ""));
+    }
+  }
 
   /** The system, or what is wrong with the draft. */
   public sealed interface Result {
     record Valid(SystemDescription system) implements Result {}
 
     record Invalid(Text reason) implements Result {}
+  }
+
+  /** The system with the members that it starts with. */
+  public static SystemDraft of(SystemDescription system) {
+    return of(system, NodeId.ALL.subList(0, system.size()));
+  }
+
+  /** The system with these members. Those without a name get the usual one. */
+  public static SystemDraft of(SystemDescription system, Collection<NodeId> members) {
+    List<SiteDraft> sites = new ArrayList<>();
+    for (Site site : system.sites()) {
+      List<String> names = new ArrayList<>();
+      for (NodeId node : system.nodesIn(site, members)) {
+        names.add(system.nodeNames().getOrDefault(node, usualNodeName(site.name(), node.number())));
+      }
+      sites.add(
+          new SiteDraft(
+              site.name(),
+              String.join(", ", names),
+              site.nodes().stream()
+                  .filter(node -> node.number() > system.size() && !members.contains(node))
+                  .map(system::nameOf)
+                  .toList(),
+              site.clients(),
+              system.sites().subList(0, sites.size()).stream()
+                  .map(earlier -> String.valueOf(site.roundTripMsTo(earlier)))
+                  .toList()));
+    }
+    List<String> requests =
+        SystemFormat.REQUESTS.stream()
+            .map(word -> system.requests().getOrDefault(word, ""))
+            .toList();
+    return new SystemDraft(system.name(), sites, requests, system.keys());
   }
 
   public static List<String> split(String nodes) {

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.terminal;
 
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LinksState;
 import io.lifeboat.console.application.text.TerminalMsg;
@@ -25,8 +26,7 @@ record LinkTrouble(NodeId from, NodeId to, int lossPercent, @Nullable Long round
     return ends.stream()
         .flatMap(from ->
             ends.stream().filter(to -> !to.equals(from)).map(to -> of(from, to, state.links())))
-        .filter(link ->
-            link.lossPercent > 0 || (link.roundTripMs != null && link.roundTripMs >= SLOW_MS))
+        .filter(link -> link.lossPercent > 0 || link.isSlowIn(state.system()))
         .toList();
   }
 
@@ -37,6 +37,10 @@ record LinkTrouble(NodeId from, NodeId to, int lossPercent, @Nullable Long round
         to,
         links.recentLossPercent(from, to),
         micros == null ? null : (Long) (micros / 1_000));
+  }
+
+  private boolean isSlowIn(SystemDescription system) {
+    return roundTripMs != null && roundTripMs >= system.roundTripMs(from, to) + SLOW_MS;
   }
 
   Text describe() {

@@ -3,12 +3,15 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SystemDescription;
+import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.SystemFiles;
 import io.lifeboat.cluster.scenario.SystemFormat;
 import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
+import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.Boxes;
@@ -18,13 +21,15 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import javafx.application.Platform;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -48,10 +53,14 @@ final class NewClusterView extends StackPane {
   private final ToggleGroup engines = new ToggleGroup();
   private final ComboBox<Integer> nodes = new ComboBox<>();
   private final ComboBox<Integer> sites = new ComboBox<>();
-  private final SystemDescription current;
   private final SystemForm systemForm;
   private final ComboBox<Integer> timeout = new ComboBox<>();
   private boolean isTimeoutChosen;
+  private final Label problem = Labels.withId(Labels.wrapping("system-mistake"), "system-problem");
+  private final NewClusterSettings running;
+
+  /** That of the running cluster, or of the file that was opened. */
+  private SystemDescription current;
 
   NewClusterView(
       I18n i18n,
@@ -61,6 +70,7 @@ final class NewClusterView extends StackPane {
       Runnable cancel) {
     this.i18n = i18n;
     current = now.system();
+    running = now;
     systemForm =
         new SystemForm(
             i18n,
@@ -99,7 +109,9 @@ final class NewClusterView extends StackPane {
                 .map(chosen -> ((EngineKind) chosen.getUserData()).isExternal()));
 
     Button startButton = button(UiMsg.NEW_CLUSTER_START, () -> start.accept(choice()));
-    HBox buttons = new HBox(8, startButton, button(UiMsg.NEW_CLUSTER_CANCEL, cancel));
+    Button open = Buttons.of("system-open", i18n.bind(SiteMsg.OPEN), () -> open(files));
+    HBox buttons = new HBox(8, startButton, open, button(UiMsg.NEW_CLUSTER_CANCEL, cancel));
+    Labels.setShown(problem, false);
     Label layout = label(SiteMsg.LAYOUT, "panel-heading");
     layout.setLabelFor(sites);
     VBox box =
@@ -117,6 +129,7 @@ final class NewClusterView extends StackPane {
             processes,
             encrypted,
             label(UiMsg.NEW_CLUSTER_WARNING, "muted"),
+            problem,
             buttons);
     box.setPrefWidth(COLUMN_WIDTH);
     systemForm.setPrefWidth(COLUMN_WIDTH);
@@ -131,15 +144,14 @@ final class NewClusterView extends StackPane {
     IntStream.rangeClosed(1, SystemFormat.MAX_SITES).forEach(sites.getItems()::add);
     sites.setConverter(Converters.of(count -> i18n.text(SiteMsg.LAYOUT_OF, count)));
     sites.setValue(Math.max(1, current.sites().size()));
-    systemForm.showNames(current);
+    systemForm.show(current);
     sites
         .valueProperty()
         .subscribe(count -> {
           Labels.setShown(systemForm, count > 1);
           nodes.setDisable(count > 1);
           if (count > 1) {
-            systemForm.showSites(
-                count == current.sites().size() ? current : SystemFiles.exampleWith(count));
+            systemForm.resize(count);
           }
           follow(startButton);
         });
@@ -153,10 +165,57 @@ final class NewClusterView extends StackPane {
     startButton.setDisable(hasSites && system == null);
     if (hasSites && system != null) {
       nodes.setValue(system.size());
-      if (!isTimeoutChosen && !system.equals(current)) {
-        timeout.setValue(ClusterConfig.electionTimeoutMsFor(system));
+      if (!isTimeoutChosen) {
+        setTimeout(
+            system.equals(running.system())
+                ? running.electionTimeoutMs()
+                : ClusterConfig.electionTimeoutMsFor(system));
       }
     }
+  }
+
+  /** A cluster that has not started yet has reported no timeout, which is 0. */
+  private void setTimeout(int wantedMs) {
+    int ms = wantedMs > 0 ? wantedMs : ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS;
+    if (!timeout.getItems().contains(ms)) {
+      timeout
+          .getItems()
+          .add((int) timeout.getItems().stream().filter(each -> each < ms).count(), ms);
+    }
+    timeout.setValue(ms);
+    timeout.getItems().removeIf(each -> each != ms && !TIMEOUTS_MS.contains(each));
+  }
+
+  private void open(FilePicker files) {
+    files
+        .open(getScene().getWindow(), i18n.text(SiteMsg.FILE_KIND), List.of(".json"))
+        .ifPresent(file -> Thread.ofPlatform().name("open-system").start(() -> read(file)));
+  }
+
+  private void read(Path file) {
+    try {
+      SystemDescription system = SystemFiles.load(file);
+      Platform.runLater(() -> show(system));
+    } catch (IOException e) {
+      Platform.runLater(() -> refuse(FileErrorText.of(e)));
+    } catch (BadScenarioException e) {
+      Platform.runLater(() -> refuse(Phrases.toText(e.phrase())));
+    }
+  }
+
+  private void show(SystemDescription system) {
+    Labels.setShown(problem, false);
+    current = system;
+    sites.setValue(Math.max(1, system.sites().size()));
+    systemForm.show(system);
+    if (system.size() > 0) {
+      nodes.setValue(system.size());
+    }
+  }
+
+  private void refuse(Object reason) {
+    problem.setText(i18n.text(SiteMsg.NOT_OPENED, reason));
+    Labels.setShown(problem, true);
   }
 
   /** Names without sites stay as long as they fit the cluster. */
@@ -171,15 +230,10 @@ final class NewClusterView extends StackPane {
 
   /** Fills the list of timeouts, and returns the line that explains the chosen one. */
   private Label offerTimeouts(int reportedMs) {
-    // A cluster that has not started yet has reported no timeout.
-    int currentMs = reportedMs > 0 ? reportedMs : ClusterConfig.DEFAULT_ELECTION_TIMEOUT_MS;
     timeout.setId("new-cluster-timeout");
-    timeout
-        .getItems()
-        .setAll(
-            Stream.concat(TIMEOUTS_MS.stream(), Stream.of(currentMs)).distinct().sorted().toList());
+    timeout.getItems().setAll(TIMEOUTS_MS);
     timeout.setConverter(Converters.of(ms -> i18n.text(UiMsg.NEW_CLUSTER_SECONDS, ms / 1e3)));
-    timeout.setValue(currentMs);
+    setTimeout(reportedMs);
     timeout.valueProperty().subscribe((_, _) -> isTimeoutChosen |= timeout.isFocused());
     Label pace =
         Labels.bound(

@@ -1,12 +1,9 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.cluster.model.NodeId;
-import io.lifeboat.cluster.model.Site;
-import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.console.application.command.SystemDraft;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,30 +26,30 @@ final class SiteRow {
   private final List<String> spares;
   private boolean areNodesNamed;
 
-  SiteRow(SystemDescription system, int index, ToggleGroup homes, Runnable onChange) {
-    Site site = system.sites().get(index);
-    Map<Boolean, List<String>> byMembership =
-        site.nodes().stream()
-            .collect(
-                Collectors.partitioningBy(
-                    node -> node.number() <= system.size(),
-                    Collectors.mapping(system::nameOf, Collectors.toList())));
-    spares = byMembership.getOrDefault(false, List.of());
-    areNodesNamed = !system.name().isEmpty();
+  /**
+   * @param isExample whether the nodes' names are only a suggestion
+   */
+  SiteRow(SystemDraft.SiteDraft site, boolean isExample, ToggleGroup homes, Runnable onChange) {
+    int index = site.roundTrips().size();
+    spares = site.spares();
+    areNodesNamed =
+        !isExample
+            && !site.nodes().isEmpty()
+            && !site.nodes().startsWith(SystemDraft.usualNodeName(site.name(), 1));
     name.setId("site-name-" + index);
     name.setText(site.name());
     name.setPrefColumnCount(9);
     nodes.setId("site-nodes-" + index);
-    nodes.setText(String.join(", ", byMembership.getOrDefault(true, List.of())));
-    nodes.setPrefColumnCount(14);
+    nodes.setText(site.nodes());
+    nodes.setPrefColumnCount(19);
     count.setId("site-count-" + index);
     IntStream.range(1, NodeId.MAX_NUMBER).forEach(count.getItems()::add);
-    count.setValue(nodeNames().size());
+    count.setValue(Math.max(1, nodeNames().size()));
     clients.setId("site-clients-" + index);
     clients.setToggleGroup(homes);
     clients.setSelected(site.clients());
-    for (Site earlier : system.sites().subList(0, index)) {
-      TextField field = new TextField(String.valueOf(site.roundTripMsTo(earlier)));
+    for (String roundTrip : site.roundTrips()) {
+      TextField field = new TextField(roundTrip);
       field.setId("round-trip-" + roundTrips.size() + "-" + index);
       field.setPrefColumnCount(3);
       roundTrips.add(field);

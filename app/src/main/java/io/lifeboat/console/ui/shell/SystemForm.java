@@ -3,6 +3,7 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SystemDescription;
+import io.lifeboat.cluster.scenario.SystemFiles;
 import io.lifeboat.cluster.scenario.SystemFormat;
 import io.lifeboat.console.application.command.SystemDraft;
 import io.lifeboat.console.application.files.AtomicFile;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
@@ -55,6 +57,11 @@ final class SystemForm extends VBox {
   private final Label saved = Labels.withId(Labels.wrapping("muted"), "system-saved");
   private final ObjectProperty<@Nullable SystemDescription> system = new SimpleObjectProperty<>();
   private Map<String, String> keys = Map.of();
+
+  /** The user's sites, including those that a smaller layout hides. */
+  private final List<SystemDraft.SiteDraft> own = new ArrayList<>();
+
+  private List<SystemDraft.SiteDraft> example = List.of();
 
   SystemForm(I18n i18n, FilePicker files, ObservableValue<EngineKind> engine) {
     super(6);
@@ -99,16 +106,36 @@ final class SystemForm extends VBox {
     return system;
   }
 
-  /** Fills the fields that are no part of a layout. */
-  void showNames(SystemDescription from) {
-    keys = from.keys();
-    name.setText(from.name());
+  /** Replaces everything that was typed. */
+  void show(SystemDescription from) {
+    SystemDraft draft = SystemDraft.of(from);
+    keys = draft.keys();
+    name.setText(draft.name());
     for (int i = 0; i < requests.size(); i++) {
-      requests.get(i).setText(from.requests().getOrDefault(SystemFormat.REQUESTS.get(i), ""));
+      requests.get(i).setText(draft.requests().get(i));
     }
+    own.clear();
+    example = List.of();
+    showRows(from.hasSites() ? draft.sites() : List.of());
   }
 
-  void showSites(SystemDescription layout) {
+  /** Shows the example with this many sites, until the user has made the sites their own. */
+  void resize(int count) {
+    List<SystemDraft.SiteDraft> typed = rows.stream().map(SiteRow::draft).toList();
+    if (!typed.equals(example)) {
+      own.subList(0, Math.min(own.size(), typed.size())).clear();
+      own.addAll(0, typed);
+    }
+    example = own.isEmpty() ? SystemDraft.of(SystemFiles.exampleWith(count)).sites() : List.of();
+    showRows(
+        own.isEmpty()
+            ? example
+            : IntStream.range(0, count)
+                .mapToObj(i -> i < own.size() ? own.get(i) : SystemDraft.SiteDraft.blank(i))
+                .toList());
+  }
+
+  private void showRows(List<SystemDraft.SiteDraft> sites) {
     rows.clear();
     siteGrid.getChildren().clear();
     tripGrid.getChildren().clear();
@@ -118,8 +145,8 @@ final class SystemForm extends VBox {
             .map(key -> Labels.line(i18n.text(key), "muted"))
             .toArray(Node[]::new));
     ToggleGroup homes = new ToggleGroup();
-    for (int i = 0; i < layout.sites().size(); i++) {
-      SiteRow row = new SiteRow(layout, i, homes, this::check);
+    for (int i = 0; i < sites.size(); i++) {
+      SiteRow row = new SiteRow(sites.get(i), !example.isEmpty(), homes, this::check);
       describe(row.name, SiteMsg.SITE_NAME, row);
       describe(row.count, SiteMsg.NODE_COUNT, row);
       describe(row.nodes, SiteMsg.NODE_NAMES, row);
@@ -127,6 +154,9 @@ final class SystemForm extends VBox {
       siteGrid.addRow(i + 1, row.name, row.count, row.nodes, row.clients);
       addRoundTrips(row);
       rows.add(row);
+    }
+    if (homes.getSelectedToggle() == null && !rows.isEmpty()) {
+      rows.getFirst().clients.setSelected(true);
     }
     homes.selectedToggleProperty().subscribe(this::check);
     check();

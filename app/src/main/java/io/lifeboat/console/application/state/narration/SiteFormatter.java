@@ -13,6 +13,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -123,16 +124,43 @@ public final class SiteFormatter {
    */
   public static Optional<Text> forecast(SystemDescription system, EngineKind engine) {
     SiteOutlook outlook = SiteOutlook.atStart(system);
-    return outlook.topology().voters().stream()
-        .filter(_ -> system.hasSites())
+    if (!system.hasSites()) {
+      return Optional.empty();
+    }
+    Stream<Text> usual =
+        bestWriteTime(outlook).stream()
+            .map(time -> sentence(describe(time, system, time.ms(engine, WorkloadSettings.SHOP))));
+    return Stream.of(Stream.of(verdict(outlook)), usual, losses(outlook, engine), stranded(outlook))
+        .flatMap(sentences -> sentences)
+        .reduce(Wording::joinSentences);
+  }
+
+  private static Optional<SiteOutlook.WriteTime> bestWriteTime(SiteOutlook outlook) {
+    return outlook.topology().running().stream()
         .flatMap(leader -> outlook.writeTime(leader).stream())
         .min(
             Comparator.comparing((SiteOutlook.WriteTime time) -> time.leaderSite() != null)
-                .thenComparingInt(SiteOutlook.WriteTime::leastMs))
-        .map(time ->
-            Wording.joinSentences(
-                verdict(outlook),
-                sentence(describe(time, system, time.ms(engine, WorkloadSettings.SHOP)))));
+                .thenComparingInt(SiteOutlook.WriteTime::leastMs));
+  }
+
+  /** What a write takes after each loss that the cluster survives. */
+  private static Stream<Text> losses(SiteOutlook outlook, EngineKind engine) {
+    List<Text> times = new ArrayList<>();
+    for (Site site : outlook.system().sites()) {
+      SystemDescription left = outlook.system().withStatus(site, Site.Status.LOST);
+      bestWriteTime(new SiteOutlook(left, outlook.afterLossOf(site)))
+          .map(time -> Duration.ofMillis(time.ms(engine, WorkloadSettings.SHOP)))
+          .ifPresent(time -> times.add(Text.of(SiteMsg.AFTER_LOSS, site.name(), time)));
+    }
+    return times.isEmpty() ? Stream.empty() : Stream.of(Text.of(SiteMsg.AFTER_LOSSES, times));
+  }
+
+  /** A cut is worse than a loss for the clients' own site, unless it has a majority. */
+  private static Stream<Text> stranded(SiteOutlook outlook) {
+    return outlook.system().siteOf(NodeId.CLIENT).stream()
+        .filter(site ->
+            bestWriteTime(new SiteOutlook(outlook.system(), outlook.afterCutOf(site))).isEmpty())
+        .map(site -> Text.of(SiteMsg.CLIENTS_STRANDED, site.name()));
   }
 
   private static Text sentence(Text clause) {

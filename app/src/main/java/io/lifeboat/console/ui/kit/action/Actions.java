@@ -57,11 +57,13 @@ import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.healing.NodeRepair;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.DetectionState;
+import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.narration.CommandText;
 import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.ReplayMsg;
+import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -387,9 +389,31 @@ public final class Actions {
     List<ActionItem> all = new ArrayList<>();
     all.add(item("lose-" + site.word(), new NemesisCommand.LoseSite(name, durationMs)));
     all.add(item("cut-" + site.word(), new NemesisCommand.CutSite(name, durationMs)));
+    for (InjectedFault fault : latest.get().faults()) {
+      if (latest.get().commandOf(fault).filter(command -> isFaultOf(site, command)).isPresent()) {
+        ActionItem revert = item("back-" + site.word(), new NemesisCommand.RevertFault(fault.id()));
+        all.add(
+            new ActionItem(
+                revert.id(),
+                Text.of(SiteMsg.BRING_BACK, name),
+                revert.command(),
+                revert.refusal(),
+                revert.preview()));
+      }
+    }
     all.add(item("fence-" + site.word(), new OperatorCommand.FenceSite(name)));
     NodeIdAllocator.nextFreeId(latest.get(), site)
         .ifPresent(node -> all.add(item("add-" + site.word(), new AddNode(node, name))));
     return all;
+  }
+
+  private boolean isFaultOf(Site site, Command command) {
+    String name =
+        switch (command) {
+          case NemesisCommand.LoseSite lose -> lose.site();
+          case NemesisCommand.CutSite cut -> cut.site();
+          default -> "";
+        };
+    return latest.get().system().findSite(name).filter(site::equals).isPresent();
   }
 }

@@ -3,9 +3,9 @@ package io.lifeboat.console.ui.kit.control;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.i18n.I18n;
+import javafx.scene.Node;
 import javafx.scene.control.CustomMenuItem;
 import javafx.scene.control.Label;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** An action in a menu, above what it would do or why it cannot be done. */
@@ -25,9 +25,16 @@ public final class ActionMenuItem extends CustomMenuItem {
 
   /** For a short menu, which has room for the whole sentence. */
   public ActionMenuItem inFull() {
-    line.setPrefWidth(line.getMaxWidth());
-    line.setMinHeight(Region.USE_PREF_SIZE);
-    ((VBox) getContent()).setPrefWidth(line.getMaxWidth());
+    VBox wrapped =
+        new VBox(((VBox) getContent()).getChildren().toArray(Node[]::new)) {
+          /** A menu asks for the height without giving a width. */
+          @Override
+          protected double computePrefHeight(double width) {
+            return super.computePrefHeight(line.getMaxWidth());
+          }
+        };
+    wrapped.setPrefWidth(line.getMaxWidth());
+    setContent(wrapped);
     return this;
   }
 }

@@ -89,6 +89,7 @@ final class DiagnosisForm extends VBox {
     for (NodeId node : all) {
       ToggleButton button = new ToggleButton(i18n.nameOf(node));
       button.setId("drill-node-" + node);
+      button.setUserData(node);
       button.setSelected(chosen.contains(node));
       button.selectedProperty().addListener((o, was, is) -> validateForm());
       button.setOnAction(e -> forgetRingClicks(button));
@@ -117,7 +118,7 @@ final class DiagnosisForm extends VBox {
     wasClickedForKind = kind != null;
     for (Node each : nodes.getChildren()) {
       ToggleButton button = (ToggleButton) each;
-      button.setSelected(next.contains(new NodeId(button.getText())));
+      button.setSelected(next.contains((NodeId) button.getUserData()));
     }
   }
 
@@ -146,7 +147,7 @@ final class DiagnosisForm extends VBox {
     return nodes.getChildren().stream()
         .map(ToggleButton.class::cast)
         .filter(ToggleButton::isSelected)
-        .map(button -> new NodeId(button.getText()))
+        .map(button -> (NodeId) button.getUserData())
         .toList();
   }
 
