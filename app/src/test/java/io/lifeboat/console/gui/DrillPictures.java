@@ -48,7 +48,7 @@ class DrillPictures extends GuiTest {
     click("show-timeline");
     size(1440, 900);
     shot(name + "-en-light-1440x900");
-    openByPalette("dark");
+    openByPalette("light and dark");
     openByPalette("简体中文");
     size(1920, 1080);
     shot(name + "-zh-dark-1920x1080");
@@ -98,7 +98,7 @@ class DrillPictures extends GuiTest {
     click("show-debrief-timeline");
     shot("damage-timeline-en-light-1440x900");
     click("show-debrief-result");
-    openByPalette("dark");
+    openByPalette("light and dark");
     openByPalette("简体中文");
     size(1920, 1080);
     shot("damage-debrief-zh-dark-1920x1080");

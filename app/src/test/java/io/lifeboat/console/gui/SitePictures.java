@@ -68,7 +68,7 @@ class SitePictures extends GuiTest {
     click("menu-lose-Frankfurt");
     await("Paris", () -> textOf("status-write-time").contains("Virginia"));
     shot("sites-lost-1280x640");
-    openByPalette("dark");
+    openByPalette("light and dark");
     openByPalette("简体中文");
     size(1920, 1080);
     shot("sites-lost-zh-dark-1920x1080");
@@ -79,7 +79,7 @@ class SitePictures extends GuiTest {
     open(SystemFormat.parse("crowded", CROWDED));
     size(1280, 640);
     shot("sites-crowded-1280x640");
-    for (String page : List.of("timeline", "links", "data", "log", "degradation")) {
+    for (String page : List.of("timeline", "links", "data", "files", "log", "degradation")) {
       if (isThere("show-" + page)) {
         click("show-" + page);
         shot("sites-crowded-" + page);
@@ -97,6 +97,7 @@ class SitePictures extends GuiTest {
     click("drill-begin");
     await("the question", () -> isThere("drill-task-diagnose"));
     shot("sites-dark-1280x640");
+    click("node-n3");
     click("site-Frankfurt");
     shot("sites-dark-menu");
   }

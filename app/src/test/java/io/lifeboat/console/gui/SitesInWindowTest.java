@@ -3,9 +3,17 @@ package io.lifeboat.console.gui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.scenario.SystemFiles;
+import io.lifeboat.console.application.command.NewClusterSettings;
 import io.lifeboat.console.bootstrap.VisitedConsole;
+import io.lifeboat.console.ui.shell.WindowRole;
+import io.lifeboat.console.ui.shell.WindowSetup;
+import java.util.ArrayList;
+import java.util.List;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxToolkit;
 
@@ -24,6 +32,35 @@ class SitesInWindowTest extends GuiTest {
       ((ComboBox<Integer>) find(id)).setValue(value);
       return true;
     });
+  }
+
+  @Test
+  void savedSystemOpensAgain() throws Exception {
+    List<NewClusterSettings> started = new ArrayList<>();
+    setup =
+        WindowSetup.of(
+            new WindowRole.Operator(
+                null, new WindowRole.OtherClusters(started::add, _ -> {}, null)));
+    open(new ScriptedCluster(5, true), 1280, 640);
+    awaitLeader(NodeId.of(1));
+    files.next = folder.resolve("mine.json");
+    click("new-cluster-open");
+    click("system-open");
+    await("the refusal", () -> textOf("system-problem").startsWith("The file was not opened"));
+    choose("new-cluster-sites", 4);
+    fill("site-name-3", "Hong Kong");
+    click("system-save");
+    await("the file", () -> textOf("system-saved").startsWith("Saved as mine.json"));
+    press(KeyCode.ESCAPE);
+
+    click("new-cluster-open");
+    click("system-open");
+    await("its sites", () -> textOf("system-outlook").contains("without Hong Kong"));
+    shot("sites-form-four-1280x640");
+    click("new-cluster-start");
+
+    assertThat(started.getFirst().system()).isEqualTo(SystemFiles.load(files.next));
+    assertThat(started.getFirst().electionTimeoutMs()).isEqualTo(1_500);
   }
 
   @Test

@@ -32,7 +32,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class SystemFormat {
   public static final int MAX_SITES = 4;
   public static final int MAX_NAME_CHARS = Shape.Text.OWN_NAME.mostChars();
-  public static final int MAX_ROUND_TRIP_MS = 500;
+
+  /** The gateway has 32 requests in flight, which a longer one would fill with the usual load. */
+  public static final int MAX_ROUND_TRIP_MS = 300;
+
   public static final int MAX_KIB = 64;
   public static final List<String> REQUESTS =
       List.of("checkout", "product-page", "search", "recommendation");

@@ -49,7 +49,7 @@ class SeededLayoutsTest {
     random
         .ints(random.nextInt(NodeId.MAX_NUMBER - count + 1), 0, count)
         .forEach(site -> sizes[site]++);
-    double span = List.of(15.0, 100.0, 280.0).get(random.nextInt(3));
+    double span = List.of(15.0, 100.0, 210.0).get(random.nextInt(3));
     double[] x = random.doubles(count, 0, span).toArray();
     double[] y = random.doubles(count, 0, span).toArray();
     int home = random.nextInt(count);

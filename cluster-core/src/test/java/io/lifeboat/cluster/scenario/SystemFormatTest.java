@@ -45,7 +45,7 @@ class SystemFormatTest {
           'name': 'B', 'nodes': ['b-1']                               | between "B" and "A" is missing
           'name': 'B', 'nodes': [], 'roundTripMs': {'A': 5}           | the site "B" has no nodes
           'name': 'B', 'nodes': ['b-1'], 'roundTripMs': {'C': 5}      | "C" is not one of the other sites
-          'name': 'B', 'nodes': ['b-1'], 'roundTripMs': {'A': 501}    | from 1 to 500
+          'name': 'B', 'nodes': ['b-1'], 'roundTripMs': {'A': 301}    | from 1 to 300
           'name': 'B', 'nodes': ['b-1'], 'roundTripMs': [5]           | an object with at most 3 fields
           'name': 'B', 'nodes': ['1','2','3','4','5','6','7','8','9'] | at most 9 nodes
           """)

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.healing;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand.RevertFault;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
@@ -10,6 +11,7 @@ import io.lifeboat.cluster.command.SwitchCommand.ActivatePolicy;
 import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Site;
 import io.lifeboat.console.application.command.DataLoss;
 import io.lifeboat.console.application.engine.TerminalSetUp;
 import io.lifeboat.console.application.engine.TerminalStep;
@@ -156,8 +158,14 @@ public record PlanStep(
           case ForceSwitch c -> EnumNames.kebabCase(c.name()) + " auto";
           case ChooseLevel _ -> "auto";
           case SetWorkload c -> "operationsPerSecond=" + c.settings().operationsPerSecond();
+          case OperatorCommand.FenceSite(String site) ->
+              state.system().findSite(site).map(Site::word).orElse(site);
           default ->
-              CommandText.arguments(command).stream().map(Object::toString).findFirst().orElse("");
+              CommandText.arguments(command).stream()
+                  .map(first ->
+                      first instanceof NodeId node ? state.system().nameOf(node) : first.toString())
+                  .findFirst()
+                  .orElse("");
         };
     return List.of(("lifeboat do " + CommandType.of(command).word() + " " + fields).strip());
   }

@@ -47,10 +47,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionPool implements EngineClient {
   private static final int SLOTS = 32;
-
-  /** A request across sites holds its session longer, so the same load needs more of them. */
-  private static final int ROUND_TRIP_PER_SLOTS_MS = 160;
-
   private static final int WAITING_LIMIT = 2_048;
   private static final long OLD_MS = 1_000;
   private static final long KEEP_ALIVE_MS = 5_000;
@@ -130,8 +126,7 @@ public final class SessionPool implements EngineClient {
     this.waiting =
         new Backlog<>(WAITING_LIMIT, TimeUnit.MILLISECONDS.toNanos(OLD_MS), environment::nanoTime);
     this.awakeMs = environment.millis();
-    int count = SLOTS * (1 + network.system().longestRoundTripMs() / ROUND_TRIP_PER_SLOTS_MS);
-    for (int i = 0; i < count; i++) {
+    for (int i = 0; i < SLOTS; i++) {
       ClientSession slot = new ClientSession(this);
       slots.add(slot);
       free.addLast(slot);

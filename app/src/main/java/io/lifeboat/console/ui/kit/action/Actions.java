@@ -38,6 +38,7 @@ import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.command.SwitchCommand.SetTolerance;
 import io.lifeboat.cluster.model.DegradeSwitch;
+import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FileDamage;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -390,7 +391,7 @@ public final class Actions {
     all.add(item("lose-" + site.word(), new NemesisCommand.LoseSite(name, durationMs)));
     all.add(item("cut-" + site.word(), new NemesisCommand.CutSite(name, durationMs)));
     for (InjectedFault fault : latest.get().faults()) {
-      if (latest.get().commandOf(fault).filter(command -> isFaultOf(site, command)).isPresent()) {
+      if (isFaultOf(site, fault)) {
         ActionItem revert = item("back-" + site.word(), new NemesisCommand.RevertFault(fault.id()));
         all.add(
             new ActionItem(
@@ -407,13 +408,8 @@ public final class Actions {
     return all;
   }
 
-  private boolean isFaultOf(Site site, Command command) {
-    String name =
-        switch (command) {
-          case NemesisCommand.LoseSite lose -> lose.site();
-          case NemesisCommand.CutSite cut -> cut.site();
-          default -> "";
-        };
-    return latest.get().system().findSite(name).filter(site::equals).isPresent();
+  private boolean isFaultOf(Site site, InjectedFault fault) {
+    return (fault.kind() == FaultKind.SITE_LOST || fault.kind() == FaultKind.SITE_CUT)
+        && !latest.get().system().nodesIn(site, fault.targets()).isEmpty();
   }
 }

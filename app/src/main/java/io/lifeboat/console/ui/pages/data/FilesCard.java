@@ -29,8 +29,7 @@ import java.util.function.Supplier;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
 /** The files of one node, with the checksums of a damaged one and the actions that apply. */
@@ -74,9 +73,9 @@ final class FilesCard extends Card {
             "small");
     inspect.accessibleTextProperty().bind(inspect.textProperty().concat(" " + i18n.nameOf(node)));
     Label name = Labels.of(i18n.nameOf(node), "data-name");
-    name.setMinWidth(USE_PREF_SIZE);
-    HBox.setHgrow(name, Priority.ALWAYS);
-    HBox head = Boxes.centredRow(4, name, scan, inspect);
+    // The buttons move below a long name.
+    FlowPane head = new FlowPane(4, 4, name, Boxes.centredRow(4, scan, inspect));
+    head.setPrefWrapLength(0);
     getChildren().addAll(head, verdict);
     for (FilePart part : FilePart.values()) {
       Label file = Labels.bound(i18n.bind(RecoveryFormatter.of(part).key()), "data-file");
