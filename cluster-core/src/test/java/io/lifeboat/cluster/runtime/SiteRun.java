@@ -2,7 +2,7 @@ package io.lifeboat.cluster.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.math.Quantiles;
+import com.google.common.math.Stats;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.client.ClientAnswer;
 import io.lifeboat.cluster.client.ClientRequest;
@@ -92,18 +92,18 @@ final class SiteRun implements AutoCloseable {
     return false;
   }
 
-  /** The median time of a write, next to the usual load. */
+  /** The mean time of a write next to the usual load, without the slowest tenth. */
   double measureWriteMs() {
     List<Double> times = new ArrayList<>();
     Random pauses = new Random(1);
-    for (int i = 0; i < 41; i++) {
+    for (int i = 0; i < 60; i++) {
       long began = cluster.environment().nanoTime();
       assertThat(write()).isTrue();
       times.add((cluster.environment().nanoTime() - began) / 1e6);
       // A fixed pause would keep step with the responses.
       pass(Duration.ofMillis(pauses.nextInt(250)));
     }
-    return Quantiles.median().compute(times);
+    return Stats.meanOf(times.stream().sorted().limit(times.size() * 9L / 10).toList());
   }
 
   @Override

@@ -27,7 +27,7 @@ public final class ActionMenuItem extends CustomMenuItem {
   public ActionMenuItem inFull() {
     VBox wrapped =
         new VBox(((VBox) getContent()).getChildren().toArray(Node[]::new)) {
-          /** A menu asks for the height without giving a width. */
+          // A menu asks for the height without giving a width.
           @Override
           protected double computePrefHeight(double width) {
             return super.computePrefHeight(line.getMaxWidth());
