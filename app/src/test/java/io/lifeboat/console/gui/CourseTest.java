@@ -239,6 +239,9 @@ class CourseTest extends GuiTest {
     assertThat(textOf("shell-obstacle")).isEqualTo("Install it.");
 
     played(passed("patch-all-nodes"), passed("move-a-node"));
+    for (String drill : BuiltInDrills.Chapter.SITES.drills()) {
+      played(passed(drill));
+    }
     reload();
     await("the end of the course", () -> !isThere("drill-next"));
   }
