@@ -191,7 +191,7 @@ public record ClusterConfig(
     });
   }
 
-  /** The election timeout for a system that chooses none. It follows the tuning guide of etcd. */
+  /** The election timeout for a system that chooses none. */
   public static int electionTimeoutMsFor(SystemDescription system) {
     return Math.max(
         DEFAULT_ELECTION_TIMEOUT_MS,

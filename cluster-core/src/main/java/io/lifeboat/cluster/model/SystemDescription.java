@@ -33,7 +33,7 @@ public record SystemDescription(
   public static final SystemDescription NONE =
       new SystemDescription("", List.of(), 0, Map.of(), Map.of(), Map.of(), Map.of());
 
-  /** The tuning guide of etcd asks for an election timeout of this many round trips. */
+  /** An election timeout lasts this many round trips (source: docs/operating/sites.md). */
   public static final int ROUND_TRIPS_PER_TIMEOUT = 10;
 
   public SystemDescription {
@@ -128,7 +128,7 @@ public record SystemDescription(
 
   /** The links between a site and all others, in both directions. */
   public Set<Link> linksOutOf(Site site, Set<NodeId> endpoints) {
-    Set<NodeId> inside = Set.copyOf(nodesIn(site, endpoints));
+    Set<NodeId> inside = NodeSet.copyOf(nodesIn(site, endpoints));
     return LinkShapes.between(inside, Sets.difference(endpoints, inside));
   }
 

@@ -2,24 +2,30 @@ package io.lifeboat.console.application.command;
 
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Ints;
+import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Site;
 import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.scenario.BadScenarioException;
+import io.lifeboat.cluster.scenario.SystemFiles;
 import io.lifeboat.cluster.scenario.SystemFormat;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.cluster.text.KeywordMatcher;
+import io.lifeboat.console.application.state.CustomerExperience;
+import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -30,6 +36,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record SystemDraft(
     String name, List<SiteDraft> sites, List<String> requests, Map<String, String> keys) {
+  public static final int MAX_SITES = SystemFormat.MAX_SITES;
+
   private static final Splitter NAMES = Splitter.onPattern("[\\s,，、;]+").omitEmptyStrings();
   private static final int PREFIX_CHARS = 3;
 
@@ -85,6 +93,19 @@ public record SystemDraft(
             .map(word -> system.requests().getOrDefault(word, ""))
             .toList();
     return new SystemDraft(system.name(), sites, requests, system.keys());
+  }
+
+  public static SystemDraft example(int sites) {
+    return of(SystemFiles.exampleWith(sites));
+  }
+
+  /** The names that the requests have unless the user chooses others, by their words. */
+  public static SequencedMap<String, Text> usualRequestNames() {
+    SequencedMap<String, Text> names = new LinkedHashMap<>();
+    for (ShopRequest request : ShopRequest.values()) {
+      names.put(EnumNames.kebabCase(request), CustomerExperience.nameOf(request));
+    }
+    return names;
   }
 
   public static List<String> split(String nodes) {

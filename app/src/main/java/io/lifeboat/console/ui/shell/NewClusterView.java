@@ -3,15 +3,12 @@ package io.lifeboat.console.ui.shell;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SystemDescription;
-import io.lifeboat.cluster.scenario.BadScenarioException;
-import io.lifeboat.cluster.scenario.SystemFiles;
-import io.lifeboat.cluster.scenario.SystemFormat;
 import io.lifeboat.console.application.command.NewClusterSettings;
+import io.lifeboat.console.application.command.SavedSystem;
+import io.lifeboat.console.application.command.SystemDraft;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
-import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.MessageKey;
-import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.Boxes;
@@ -19,9 +16,9 @@ import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Converters;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.files.FilePicker;
+import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import javafx.application.Platform;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
@@ -141,7 +137,7 @@ final class NewClusterView extends StackPane {
 
   private void offerLayouts(Button startButton) {
     sites.setId("new-cluster-sites");
-    IntStream.rangeClosed(1, SystemFormat.MAX_SITES).forEach(sites.getItems()::add);
+    IntStream.rangeClosed(1, SystemDraft.MAX_SITES).forEach(sites.getItems()::add);
     sites.setConverter(Converters.of(count -> i18n.text(SiteMsg.LAYOUT_OF, count)));
     sites.setValue(Math.max(1, current.sites().size()));
     systemForm.show(current);
@@ -193,13 +189,9 @@ final class NewClusterView extends StackPane {
   }
 
   private void read(Path file) {
-    try {
-      SystemDescription system = SystemFiles.load(file);
-      Platform.runLater(() -> show(system));
-    } catch (IOException e) {
-      Platform.runLater(() -> refuse(FileErrorText.of(e)));
-    } catch (BadScenarioException e) {
-      Platform.runLater(() -> refuse(Phrases.toText(e.phrase())));
+    switch (new SavedSystem(file).read()) {
+      case SystemDraft.Result.Valid(SystemDescription system) -> FxThread.later(() -> show(system));
+      case SystemDraft.Result.Invalid(Text reason) -> FxThread.later(() -> refuse(reason));
     }
   }
 
@@ -213,8 +205,8 @@ final class NewClusterView extends StackPane {
     }
   }
 
-  private void refuse(Object reason) {
-    problem.setText(i18n.text(SiteMsg.NOT_OPENED, reason));
+  private void refuse(Text reason) {
+    problem.setText(i18n.text(reason));
     Labels.setShown(problem, true);
   }
 

@@ -1,24 +1,18 @@
 package io.lifeboat.console.ui.shell;
 
-import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.SystemDescription;
-import io.lifeboat.cluster.scenario.SystemFiles;
-import io.lifeboat.cluster.scenario.SystemFormat;
+import io.lifeboat.console.application.command.SavedSystem;
 import io.lifeboat.console.application.command.SystemDraft;
-import io.lifeboat.console.application.files.AtomicFile;
-import io.lifeboat.console.application.files.FileErrorText;
-import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.narration.SiteFormatter;
-import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.files.FilePicker;
+import io.lifeboat.console.ui.kit.fx.FxThread;
 import io.lifeboat.console.ui.kit.i18n.I18n;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -73,10 +66,10 @@ final class SystemForm extends VBox {
     name.setAccessibleText(i18n.text(SiteMsg.SYSTEM_NAME));
     name.textProperty().subscribe(this::check);
     HBox requestRow = new HBox(6);
-    for (ShopRequest request : ShopRequest.values()) {
+    for (Map.Entry<String, Text> request : SystemDraft.usualRequestNames().entrySet()) {
       TextField field = new TextField();
-      field.setId("request-" + EnumNames.kebabCase(request));
-      field.setPromptText(Messages.of(i18n.language()).format(CustomerExperience.nameOf(request)));
+      field.setId("request-" + request.getKey());
+      field.setPromptText(Messages.of(i18n.language()).format(request.getValue()));
       field.setAccessibleText(field.getPromptText());
       field.setPrefColumnCount(10);
       field.textProperty().subscribe(this::check);
@@ -126,7 +119,7 @@ final class SystemForm extends VBox {
       own.subList(0, Math.min(own.size(), typed.size())).clear();
       own.addAll(0, typed);
     }
-    example = own.isEmpty() ? SystemDraft.of(SystemFiles.exampleWith(count)).sites() : List.of();
+    example = own.isEmpty() ? SystemDraft.example(count).sites() : List.of();
     showRows(
         own.isEmpty()
             ? example
@@ -209,20 +202,15 @@ final class SystemForm extends VBox {
   }
 
   private void save(FilePicker files) {
-    String text = SystemFormat.write(Objects.requireNonNull(system.get()));
+    SystemDescription valid = Objects.requireNonNull(system.get());
     files
         .save(getScene().getWindow(), i18n.text(SiteMsg.FILE_KIND), ".json", "system.json")
-        .ifPresent(file -> Thread.ofPlatform().name("save-system").start(() -> write(file, text)));
+        .ifPresent(file -> Thread.ofPlatform().name("save-system").start(() -> write(file, valid)));
   }
 
-  private void write(Path file, String text) {
-    try {
-      AtomicFile.write(file, text);
-      Platform.runLater(
-          () -> saved.setText(i18n.text(SiteMsg.SAVED, String.valueOf(file.getFileName()))));
-    } catch (IOException e) {
-      Platform.runLater(() -> saved.setText(i18n.text(SiteMsg.NOT_SAVED, FileErrorText.of(e))));
-    }
+  private void write(Path file, SystemDescription valid) {
+    Text result = new SavedSystem(file).write(valid);
+    FxThread.later(() -> saved.setText(i18n.text(result)));
   }
 
   private Label heading(SiteMsg text) {

@@ -32,6 +32,7 @@ import io.lifeboat.cluster.model.SlotRow;
 import io.lifeboat.cluster.model.StepEvent;
 import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.TroubleSign;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.Phrase;
@@ -269,6 +270,8 @@ class NarrativeTest {
     for (FaultKind kind : FaultKind.values()) {
       facts.fault("f" + ++number, kind, 1, FaultPhase.RUNNING, 4_500L);
     }
+    // The picture shows these, so they have no sentence.
+    facts.add(new Fact.SystemChanged(SystemDescription.NONE)).add(new Fact.LeaderPlaced());
     InFlightMessage vote =
         new InFlightMessage(
             7, N1, N2, MessageKind.VOTE, false, 3L, 120, 5_000, null, List.of("f2"));

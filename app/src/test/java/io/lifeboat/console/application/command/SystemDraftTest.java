@@ -1,11 +1,10 @@
-package io.lifeboat.io.lifeboat.console.application.command;
+package io.lifeboat.console.application.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.scenario.SystemFiles;
-import io.lifeboat.console.application.command.SystemDraft;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
