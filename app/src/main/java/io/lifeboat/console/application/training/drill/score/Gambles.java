@@ -33,7 +33,7 @@ final class Gambles {
         .or(() -> findWipes(needless));
   }
 
-  /** It fails a drill even if the site was lost, because nobody could be sure of that. */
+  /** It fails a drill even if the site was lost, because the trainee could not know that. */
   static Optional<Checklist.Finding> findUnfencedRecovery(DrillProgress progress) {
     Map<CommandId, String> unfenced = progress.response().missteps().unfenced();
     return progress.response().actions().stream()
