@@ -11,7 +11,7 @@ is_client() { # ARGUMENTS...
     --lang=*) shift ;;
   esac
   case ${1:-} in
-    status | put | get | "do" | env | member | task) return 0 ;;
+    status | put | get | work | "do" | env | member | task) return 0 ;;
   esac
   return 1
 }

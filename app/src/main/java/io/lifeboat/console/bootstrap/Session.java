@@ -95,7 +95,7 @@ final class Session implements AutoCloseable {
     this.terminalService =
         cluster instanceof JoinedExercise
             ? null
-            : new TerminalService(operated, operatorStore, this::terminalRestriction);
+            : new TerminalService(operated, operatorStore, clients(), this::terminalRestriction);
     this.tasks = drill == null ? null : new TaskService(drill, operated, operatorStore::latest);
     if (terminalService != null && tasks != null) {
       terminalService.setTaskHandler(tasks::answer);

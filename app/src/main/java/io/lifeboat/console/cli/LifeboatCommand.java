@@ -50,7 +50,7 @@ public record LifeboatCommand(
 
   /** The last one reports a lack of memory as a verdict. The others must start quickly. */
   private static final Set<String> UNWATCHED =
-      Set.of("status", "put", "get", "do", "env", "member", "task", "check-history");
+      Set.of("status", "put", "get", "work", "do", "env", "member", "task", "check-history");
 
   /**
    * Runs the command that the arguments name.

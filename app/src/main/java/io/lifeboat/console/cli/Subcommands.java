@@ -72,6 +72,7 @@ final class Subcommands {
                   new Entry("task", CliMsg.SUMMARY_TASK, TaskCommand::new),
                   new Entry("put", CliMsg.SUMMARY_PUT, LiveCommands.Put::new),
                   new Entry("get", CliMsg.SUMMARY_GET, LiveCommands.Get::new),
+                  new Entry("work", CliMsg.SUMMARY_WORK, LiveCommands.Work::new),
                   new Entry("do", CliMsg.SUMMARY_DO, LiveCommands.Do::new))),
           new Group(
               CliMsg.GROUP_TEACH,
@@ -178,7 +179,7 @@ final class Subcommands {
       }
     });
     // A key or a value that starts with @ is no argument file.
-    root.setExpandAtFiles(!Set.of("put", "get", "do").contains(firstIn(arguments)));
+    root.setExpandAtFiles(!Set.of("put", "get", "work", "do").contains(firstIn(arguments)));
     Map<String, IHelpSectionRenderer> sections = new HashMap<>(root.getHelpSectionMap());
     sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
     sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> overview(context.messages()));

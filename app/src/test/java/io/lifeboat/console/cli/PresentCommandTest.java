@@ -58,7 +58,7 @@ class PresentCommandTest extends ConsoleCommandTest {
   void listNamesEachWithItsLength() {
     assertThat(execute("present", "--list", "--lang", "en")).isZero();
     assertThat(out.toString().lines())
-        .hasSize(18)
+        .hasSize(19)
         .allMatch(line -> line.matches("[a-z-]+ +\\d min +\\S.*"));
     assertThat(opened).isEmpty();
   }

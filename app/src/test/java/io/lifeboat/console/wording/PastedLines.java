@@ -56,6 +56,10 @@ public final class PastedLines {
       ENDPOINTS=client1,client2 LIFEBOAT_CLUSTER=n1=peer1,n2=peer2
       """;
 
+  /** An interactive shell announces the start and the end of a command in the background. */
+  private static final Pattern JOB_NOTICE =
+      Pattern.compile("(?i)^\\[\\d+] *[-+]? +(\\d+$|(\\d+ )?done )");
+
   private static final String NEXT = "@next";
 
   private PastedLines() {}
@@ -114,7 +118,7 @@ public final class PastedLines {
     Programs.assumeInstalled(shell[0]);
     // An interactive shell would take over the terminal in which the tests run.
     Programs.assumeInstalled("setsid");
-    String next = "\nprintf '\\n" + NEXT + "\\n'\n";
+    String next = "\nwait\nprintf '\\n" + NEXT + "\\n'\n";
     Path input =
         Files.writeString(
             folder.resolve("pasted"), STUBS + next + String.join(next, blocks) + next);
@@ -140,6 +144,9 @@ public final class PastedLines {
     assertThat(parts.length)
         .as(() -> "A block leaves a quote or a loop open:\n" + String.join("\n", parts))
         .isEqualTo(blocks.size() + 2);
-    return Stream.of(parts).skip(1).map(part -> part.lines().sorted().toList()).toList();
+    return Stream.of(parts)
+        .skip(1)
+        .map(part -> part.lines().filter(JOB_NOTICE.asPredicate().negate()).sorted().toList())
+        .toList();
   }
 }

@@ -32,6 +32,10 @@ public sealed interface ClientAnswer {
     /** The key is reserved or no valid text, or the user may not write. */
     FORBIDDEN,
     /** A {@link ClientRequest.PutIfAbsent} found a value. */
-    KEY_HAS_VALUE
+    KEY_HAS_VALUE,
+    /** The ledger is fencing, and has seen a newer token. */
+    OLDER_TOKEN,
+    /** The ledger gets too many reports. */
+    TOO_MANY
   }
 }

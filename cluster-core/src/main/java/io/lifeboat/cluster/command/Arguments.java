@@ -1,8 +1,10 @@
 package io.lifeboat.cluster.command;
 
+import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import java.lang.reflect.RecordComponent;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record Arguments(Map<String, Object> values) {
   public static final String NODE = "node";
   public static final String SITE = "site";
+  public static final String WORKER = "worker";
   public static final String DURATION = "durationMs";
   public static final String EVEN_IF_LAST = "evenIfLast";
   public static final Arguments NONE = new Arguments(Map.of());
@@ -47,6 +50,13 @@ public record Arguments(Map<String, Object> values) {
       }
     }
     return new Arguments(values);
+  }
+
+  /** The three times, for a text. */
+  static Arguments of(LeaseTimes times) {
+    return NONE.with("lease", Duration.ofMillis(times.leaseMs()))
+        .with("deadline", Duration.ofMillis(times.renewDeadlineMs()))
+        .with("retry", Duration.ofMillis(times.retryMs()));
   }
 
   /** Adds or replaces a value; null changes nothing. */

@@ -21,6 +21,7 @@ import static io.lifeboat.cluster.command.Parameter.UNLIMITED;
 import static io.lifeboat.cluster.command.Parameter.whole;
 
 import io.lifeboat.cluster.command.Description.Family;
+import io.lifeboat.cluster.model.LeaseTimes;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -76,6 +77,20 @@ public enum CommandKind implements CommandType {
   FIND_KEYS(on(CLUSTER, OperatorCommand.FindKeys.class)),
   DELETE_OLD_LOAD(on(CLUSTER, OperatorCommand.DeleteOldLoad.class).when(HAS_LEADER)),
 
+  // Workers
+  START_WORKERS(
+      on(CLUSTER, OperatorCommand.StartWorkers.class)
+          .in(Family.WORKERS)
+          .takes(lease(), renewDeadline(), retry())),
+  SET_LEASE(
+      on(CLUSTER, OperatorCommand.SetLease.class)
+          .in(Family.WORKERS)
+          .takes(lease().required(), renewDeadline().required(), retry())),
+  START_WORKER(on(Description.Targets.WORKER, OperatorCommand.StartWorker.class)),
+  RAISE_TOKEN(on(CLUSTER, OperatorCommand.RaiseToken.class)),
+  CONFIRM_PROGRAM(on(CLUSTER, OperatorCommand.ConfirmProgram.class)),
+  REMOVE_WORKERS(on(CLUSTER, OperatorCommand.RemoveWorkers.class).in(Family.WORKERS)),
+
   // Logs, repairs and backups
   COMPACT(on(NODE, OperatorCommand.CompactLog.class).when(RUNNING)),
   INSPECT_LOG(on(NODE, OperatorCommand.InspectLog.class).when(MEMBER)),
@@ -125,6 +140,18 @@ public enum CommandKind implements CommandType {
 
   private static Parameter pause() {
     return whole("pauseMs", 0, UNLIMITED, 1_000).ifOmitted(0);
+  }
+
+  private static Parameter lease() {
+    return whole("leaseMs", 300, LeaseTimes.MAX_MS, LeaseTimes.DEFAULT.leaseMs());
+  }
+
+  private static Parameter renewDeadline() {
+    return whole("renewDeadlineMs", 200, LeaseTimes.MAX_MS, LeaseTimes.DEFAULT.renewDeadlineMs());
+  }
+
+  private static Parameter retry() {
+    return whole("retryMs", 100, LeaseTimes.MAX_MS, LeaseTimes.DEFAULT.retryMs());
   }
 
   private static Parameter expiry() {

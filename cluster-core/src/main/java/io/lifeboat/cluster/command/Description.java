@@ -29,6 +29,8 @@ public record Description(
     NEW_NODE,
     /** One site: the component {@code site}. */
     SITE,
+    /** One of the workers: the component {@code worker}. */
+    WORKER,
     /** Two groups of nodes. */
     GROUPS,
     /** Directions between endpoints, and kinds of messages. */
@@ -48,7 +50,8 @@ public record Description(
     LEADERSHIP,
     MEMBERSHIP,
     LOAD,
-    DATA
+    DATA,
+    WORKERS
   }
 
   /**

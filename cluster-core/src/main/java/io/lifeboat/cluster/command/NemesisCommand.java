@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.cluster.model.SystemDescription;
+import io.lifeboat.cluster.model.WorkerTarget;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -457,6 +458,29 @@ public sealed interface NemesisCommand extends Command {
   @JsonTypeName("apply-wrongly")
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record ApplyWrongly(NodeId node, boolean evenIfLast, @Nullable String key) implements Inject {}
+
+  /** A fault of one worker. */
+  sealed interface OnWorker extends Inject {
+    WorkerTarget worker();
+  }
+
+  /** Pauses a worker. An active one has just checked its lease, and has not written yet. */
+  @JsonTypeName("freeze-worker")
+  record FreezeWorker(WorkerTarget worker, long durationMs) implements OnWorker {}
+
+  /** Ends a worker at once. It does not release its lease. */
+  @JsonTypeName("kill-worker")
+  record KillWorker(WorkerTarget worker, long durationMs) implements OnWorker {
+    /** An operator must be able to kill a process that hangs. */
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.OPERATOR;
+    }
+  }
+
+  /** Keeps a worker's requests from the cluster. It still reaches the ledger. */
+  @JsonTypeName("cut-worker")
+  record CutWorker(WorkerTarget worker, long durationMs) implements OnWorker {}
 
   /** Reverts one active fault by its id in the ledger ("f3"). */
   @JsonTypeName("revert")

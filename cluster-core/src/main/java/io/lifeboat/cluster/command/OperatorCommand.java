@@ -2,8 +2,10 @@ package io.lifeboat.cluster.command;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -237,6 +239,59 @@ public sealed interface OperatorCommand extends Command {
   /** Gives every node and the client a new key and certificate. It needs no quorum. */
   @JsonTypeName("renew-certificates")
   record RenewCertificates() implements OperatorCommand {}
+
+  /** Starts two workers, which elect an active one with a record in the cluster. */
+  @JsonTypeName("start-workers")
+  record StartWorkers(long leaseMs, long renewDeadlineMs, long retryMs) implements OperatorCommand {
+    @Override
+    public Arguments shown() {
+      return Arguments.of(times());
+    }
+
+    public LeaseTimes times() {
+      return new LeaseTimes(leaseMs, renewDeadlineMs, retryMs);
+    }
+
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.INSTRUCTOR;
+    }
+  }
+
+  /** Removes the workers, or forgets the user's own program, and empties the ledger. */
+  @JsonTypeName("remove-workers")
+  record RemoveWorkers() implements OperatorCommand {
+    /** It would end a drill's problem without solving it. */
+    @Override
+    public AccessRole requiredRole() {
+      return AccessRole.INSTRUCTOR;
+    }
+  }
+
+  /** Changes the workers' times from their next attempts on. */
+  @JsonTypeName("set-lease")
+  record SetLease(long leaseMs, long renewDeadlineMs, long retryMs) implements OperatorCommand {
+    @Override
+    public Arguments shown() {
+      return Arguments.of(times());
+    }
+
+    public LeaseTimes times() {
+      return new LeaseTimes(leaseMs, renewDeadlineMs, retryMs);
+    }
+  }
+
+  /** Starts a worker that was killed. It begins as a standby. */
+  @JsonTypeName("start-worker")
+  record StartWorker(WorkerTarget worker) implements OperatorCommand {}
+
+  /** Makes the next write of the lease take a token above all that the workers have had. */
+  @JsonTypeName("raise-token")
+  record RaiseToken() implements OperatorCommand {}
+
+  /** Tells a drill that waits for the user's own program that it is running. */
+  @JsonTypeName("confirm-program")
+  record ConfirmProgram() implements OperatorCommand {}
 
   /** A normal request equals one of a version without priorities, also in its recording. */
   private static @Nullable RequestPriority unlessNormal(@Nullable RequestPriority priority) {

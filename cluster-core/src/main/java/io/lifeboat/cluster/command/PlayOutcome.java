@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param wrongValues the keys that had a wrong value at some time
  * @param withheld the requests that clients did not send, because the load was lowered or stopped
  * @param withoutReserveMs how long the cluster could not lose another node
+ * @param staleWrites those that the workers' ledger accepted
+ * @param withoutWorkerMs how long there were workers, but no active one
  * @param missedTasks the ids of the tasks that failed
  * @param struck the nodes of the malfunctions, which depend on who led
  * @param actions the operator's diagnoses, and the commands that changed something
@@ -25,6 +27,8 @@ public record PlayOutcome(
     int wrongValues,
     long withheld,
     long withoutReserveMs,
+    long staleWrites,
+    long withoutWorkerMs,
     List<Irreversible> irreversible,
     List<String> missedTasks,
     List<NodeId> struck,

@@ -35,7 +35,8 @@ public record ClusterState(
     @Nullable ElectionWinner elected,
     Connectivity links,
     KnownDamage damage,
-    SystemDescription system) {
+    SystemDescription system,
+    WorkersState workers) {
   /** The state before any fact. */
   public static final ClusterState BLANK = of(Algorithm.RAFT, List.of());
 
@@ -48,7 +49,8 @@ public record ClusterState(
         null,
         Connectivity.FULL,
         KnownDamage.NONE,
-        SystemDescription.NONE);
+        SystemDescription.NONE,
+        WorkersState.NONE);
   }
 
   /** The state after another fact; the same object when the fact changes nothing. */
@@ -163,26 +165,30 @@ public record ClusterState(
     return next.equals(nodes.get(node))
         ? this
         : new ClusterState(
-            algorithm, nodes.with(node, next), members, elected, links, damage, system);
+            algorithm, nodes.with(node, next), members, elected, links, damage, system, workers);
   }
 
   ClusterState with(Membership next) {
-    return new ClusterState(algorithm, nodes, next, elected, links, damage, system);
+    return new ClusterState(algorithm, nodes, next, elected, links, damage, system, workers);
   }
 
   public ClusterState with(Connectivity next) {
-    return new ClusterState(algorithm, nodes, members, elected, next, damage, system);
+    return new ClusterState(algorithm, nodes, members, elected, next, damage, system, workers);
   }
 
   public ClusterState with(KnownDamage next) {
-    return new ClusterState(algorithm, nodes, members, elected, links, next, system);
+    return new ClusterState(algorithm, nodes, members, elected, links, next, system, workers);
   }
 
   public ClusterState with(SystemDescription next) {
-    return new ClusterState(algorithm, nodes, members, elected, links, damage, next);
+    return new ClusterState(algorithm, nodes, members, elected, links, damage, next, workers);
   }
 
   ClusterState withElected(@Nullable ElectionWinner next) {
-    return new ClusterState(algorithm, nodes, members, next, links, damage, system);
+    return new ClusterState(algorithm, nodes, members, next, links, damage, system, workers);
+  }
+
+  ClusterState with(WorkersState next) {
+    return new ClusterState(algorithm, nodes, members, elected, links, damage, system, next);
   }
 }

@@ -30,6 +30,8 @@ final class ClusterStateReducer {
               .with(Objects.requireNonNullElse(f.system(), SystemDescription.NONE));
 
       case Fact.SystemChanged f -> state.with(f.system());
+      case Fact.LeaseTimesSet _, Fact.WorkerChanged _, Fact.WorkersRemoved _ ->
+          state.with(state.workers().next(fact));
       case Fact.NodeStarting f -> onStarting(state, f.node());
       case Fact.NodeStarted f -> onStarted(state, f);
       case Fact.NodeFrozen f -> withStatus(state, f.node(), NodeStatus.FROZEN);

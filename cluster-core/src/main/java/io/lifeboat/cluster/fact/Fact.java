@@ -33,6 +33,7 @@ import io.lifeboat.cluster.model.JournalRecord;
 import io.lifeboat.cluster.model.JudgementLimit;
 import io.lifeboat.cluster.model.KeyDifference;
 import io.lifeboat.cluster.model.KeySample;
+import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkSuspicion;
@@ -68,6 +69,7 @@ import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.TreatmentCause;
 import io.lifeboat.cluster.model.TroubleSign;
+import io.lifeboat.cluster.model.Worker;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.Collections;
@@ -1342,4 +1344,31 @@ public sealed interface Fact {
    */
   @JsonTypeName("service-available")
   record ServiceAvailable(long unavailableMs) implements Fact {}
+
+  // Workers
+
+  /** Lifeboat's workers start with these times, or use them from now on. */
+  @JsonTypeName("lease-times-set")
+  record LeaseTimesSet(LeaseTimes times) implements Fact {}
+
+  /** The user's own program counts as active for a few seconds after each of its reports. */
+  @JsonTypeName("worker-changed")
+  record WorkerChanged(Worker worker) implements Fact {}
+
+  /** The workers are gone, and the ledger is empty again. */
+  @JsonTypeName("workers-removed")
+  record WorkersRemoved() implements Fact {}
+
+  /** The cluster has acknowledged that a worker took or renewed the lease. */
+  @JsonTypeName("lease-written")
+  record LeaseWritten(String worker, long token, long leaseMs) implements Fact {}
+
+  /**
+   * A worker has sent a piece of work to the ledger.
+   *
+   * @param stale whether a later holder of the lease had already written
+   */
+  @JsonTypeName("ledger-written")
+  record LedgerWritten(String worker, long token, boolean stale, boolean accepted)
+      implements Fact {}
 }

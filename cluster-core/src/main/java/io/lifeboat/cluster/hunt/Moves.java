@@ -567,7 +567,7 @@ final class Moves {
 
   private static void setSwitch(PlanDraft draft) {
     List<SwitchName> free =
-        Stream.of(SwitchName.values()).filter(name -> !Guards.includes(name)).toList();
+        SwitchName.ofCluster().stream().filter(name -> !Guards.includes(name)).toList();
     draft.addStep("switch", "name", draft.dice.oneOf(free), "on", draft.dice.chance(70));
   }
 

@@ -1,5 +1,6 @@
 package io.lifeboat.cluster.hunt;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
@@ -54,7 +55,9 @@ public final class ObservedHealth {
           "failed-grpc-requests",
           "failed-proposals",
           "communication-slow",
-          "high-commit-durations");
+          "high-commit-durations",
+          "stale-writes",
+          "no-active-worker");
 
   private final ObservedQuorum quorum = new ObservedQuorum();
   private final ObservedCopies copies = new ObservedCopies();
@@ -73,6 +76,7 @@ public final class ObservedHealth {
   private boolean outOfSpace;
   private Fact.MetricsScraped metrics = new Fact.MetricsScraped(Map.of());
   private Fact.@Nullable QuotaUsed quota;
+  private final List<Long> tokens = new ArrayList<>();
   private long nowMicros;
 
   void accept(FactRecord record) {
@@ -87,6 +91,7 @@ public final class ObservedHealth {
       case Fact.RepairChanged f -> set(underRepair, f.node(), f.phase() == RepairPhase.STARTED);
       case Fact.Certificates f -> certificates = f;
       case Fact.MetricsScraped f -> metrics = f;
+      case Fact.WorkerChanged f when f.worker().works() -> tokens.add(f.worker().token());
       case Fact.QuotaUsed f -> quota = f;
       case Fact.SpaceAlarm f -> outOfSpace = f.raised();
       case Fact.StoreAlarm f -> set(storeAlarms, f.type() + " " + f.subject(), f.raised());
@@ -202,6 +207,7 @@ public final class ObservedHealth {
 
     causes.put("store-corrupt", !storeAlarms.isEmpty());
     causes.put("store-alarm", !storeAlarms.isEmpty());
+    causes.put("tokens-set-back", !Comparators.isInStrictOrder(tokens, Long::compare));
     return causes;
   }
 

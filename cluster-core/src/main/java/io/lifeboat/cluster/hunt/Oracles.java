@@ -48,6 +48,7 @@ final class Oracles {
             new LossOracle(facts).judge(preview),
             RefusalOracle.judge(facts),
             SwitchOracle.judge(facts),
+            WorkerOracle.judge(facts),
             AlarmOracle.judge(facts, alarms))
         .flatMap(List::stream)
         .toList();

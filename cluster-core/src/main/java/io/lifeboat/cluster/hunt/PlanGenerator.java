@@ -84,7 +84,10 @@ public final class PlanGenerator {
     if (repairsEarly) {
       repairAutomatically(draft);
     }
-    addOutages(draft, swarm);
+    WorkerMoves workers = new WorkerMoves(draft, seed);
+    workers.start();
+    addOutages(draft, swarm, workers);
+    workers.end();
     draft.addStep("heal-all");
     draft.addStep("start", TARGET, "all-stopped");
     if (damages && (!repairsEarly || families.contains(Move.Family.SWITCHES))) {
@@ -171,7 +174,7 @@ public final class PlanGenerator {
 
   // Steps
 
-  private static void addOutages(PlanDraft draft, List<Move> moves) {
+  private static void addOutages(PlanDraft draft, List<Move> moves, WorkerMoves workers) {
     Dice dice = draft.dice;
     List<Move> swarm =
         moves.stream().filter(move -> move.family() != Move.Family.RECOVERIES).toList();
@@ -184,6 +187,7 @@ public final class PlanGenerator {
     int episodes = recovers ? 2 : dice.between(3, 4);
     int recovery = dice.between(1, episodes);
     for (int left = episodes; left > 0; left--) {
+      workers.disturb();
       if (recovers && (left == recovery || swarm.isEmpty())) {
         MajorityLoss.draw(draft, () -> addMoves(draft, swarm, swarm.isEmpty() ? 0 : 1));
       } else if (dice.chance(compares ? 50 : 75)) {

@@ -31,6 +31,7 @@ public record Symptom(Kind kind, String subject, String variant, String evidence
     FALSE_QUARANTINE,
     REFUSAL_HAD_EFFECT,
     SWITCH_CONTRADICTED,
+    LEASE_BROKEN,
     RECOVERY,
     SERVICE_LOST,
     BAD_BACKUP,

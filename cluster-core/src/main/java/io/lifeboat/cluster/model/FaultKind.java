@@ -51,7 +51,10 @@ public enum FaultKind {
   /** A client writes so much that the store grows towards its quota. */
   GROWTH,
   SITE_LOST,
-  SITE_CUT;
+  SITE_CUT,
+  WORKER_FREEZE,
+  WORKER_KILL,
+  WORKER_CUT;
 
   /** Whether it leaves a replica's data wrong until a repair, although the fault has ended. */
   public boolean isDamage() {

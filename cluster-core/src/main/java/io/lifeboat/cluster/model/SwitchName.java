@@ -1,5 +1,7 @@
 package io.lifeboat.cluster.model;
 
+import java.util.EnumSet;
+
 /**
  * The switches for the protection of the cluster. {@link DegradeSwitch} has the switches that
  * reduce the service.
@@ -42,5 +44,15 @@ public enum SwitchName {
    * The client of an external engine has each read confirmed by a quorum. Without it, the client
    * sends serializable reads to all members in turn, and takes their answers as current.
    */
-  QUORUM_READS
+  QUORUM_READS,
+  /**
+   * The workers' ledger refuses a write whose token is older than one that it has seen. The ledger
+   * is outside the cluster, so no tolerance level sets this.
+   */
+  FENCING;
+
+  /** The switches that a tolerance level turns on or off. */
+  public static EnumSet<SwitchName> ofCluster() {
+    return EnumSet.complementOf(EnumSet.of(FENCING));
+  }
 }

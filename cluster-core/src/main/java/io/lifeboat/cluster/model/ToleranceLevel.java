@@ -29,7 +29,8 @@ public enum ToleranceLevel {
       // These are part of the engines, and not protections of ours.
       return EnumSet.of(SwitchName.PRE_VOTE, SwitchName.QUORUM_READS);
     }
-    Set<SwitchName> on = EnumSet.complementOf(EnumSet.of(SwitchName.AUTO_REPAIR));
+    Set<SwitchName> on = SwitchName.ofCluster();
+    on.remove(SwitchName.AUTO_REPAIR);
     if (this != HIGH) {
       on.remove(SwitchName.SCHEDULED_BACKUP);
     }

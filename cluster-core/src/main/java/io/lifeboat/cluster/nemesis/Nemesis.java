@@ -14,6 +14,7 @@ import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.NodeHandle;
 import io.lifeboat.cluster.node.SecurityPolicy;
 import io.lifeboat.cluster.node.SilentProcessMonitor;
+import io.lifeboat.cluster.worker.WorkerPool;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,6 +44,7 @@ public final class Nemesis {
       WorkloadGenerator workload,
       Gateway gateway,
       Keys keys,
+      WorkerPool workers,
       @Nullable ExternalCluster external) {
     boolean hasTls() {
       return external == null ? security.isEnabled() : external.certificates().isPresent();

@@ -88,7 +88,8 @@ final class ClusterStateMonitor {
             .withOnlyCut(context.network.matrix().cutLinks())
             .withRefused(reported.links().refused()),
         KnownDamage.NONE.withDistrusted(suspects),
-        context.system());
+        context.system(),
+        reported.workers());
   }
 
   /** The leader's configuration or, without a leader, the newest one. */

@@ -11,6 +11,7 @@ import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.refusal.rules.MemberRules;
 import io.lifeboat.cluster.refusal.rules.NodeRules;
 import io.lifeboat.cluster.refusal.rules.SiteRules;
+import io.lifeboat.cluster.refusal.rules.WorkerRules;
 import java.util.Optional;
 
 /** Gives a command's refusal. The console and the conductor both ask, each with what it knows. */
@@ -19,7 +20,9 @@ public final class Refusals {
 
   /** Empty if the cluster would try the command. */
   public static Optional<Outcome.Fail> of(Command command, ClusterState state) {
-    return bySites(command, new SiteRules(state)).or(() -> byNodes(command, state));
+    return bySites(command, new SiteRules(state))
+        .or(() -> new WorkerRules(state.workers()).refusal(command))
+        .or(() -> byNodes(command, state));
   }
 
   private static Optional<Outcome.Fail> bySites(Command command, SiteRules sites) {

@@ -42,6 +42,7 @@ import io.lifeboat.cluster.nemesis.CertificateRenewal;
 import io.lifeboat.cluster.nemesis.DamagedReplicas;
 import io.lifeboat.cluster.nemesis.FaultLifecycle;
 import io.lifeboat.cluster.nemesis.Nemesis;
+import io.lifeboat.cluster.nemesis.worker.WorkerOperations;
 import io.lifeboat.cluster.network.ClusterNetwork;
 import io.lifeboat.cluster.network.TcpEndpoints;
 import io.lifeboat.cluster.node.ClusterContext;
@@ -62,6 +63,7 @@ import io.lifeboat.cluster.recovery.repair.RepairService;
 import io.lifeboat.cluster.recovery.repair.StateCopyGuard;
 import io.lifeboat.cluster.stepping.ClockCommands;
 import io.lifeboat.cluster.storage.datadir.DataDirectory;
+import io.lifeboat.cluster.worker.WorkerPool;
 import io.lifeboat.cluster.workload.OperationRecorder;
 import io.lifeboat.cluster.workload.OutsideWrites;
 import io.lifeboat.cluster.workload.WorkloadGenerator;
@@ -200,7 +202,11 @@ final class ClusterComponents {
             wrong,
             clock,
             loadPrefix);
-    this.outside = new OutsideClients(clients, outsideWrites, config.access().role());
+    WorkerPool workers =
+        new WorkerPool(
+            context, gateway, outsideWrites, () -> switchesOn.contains(SwitchName.FENCING));
+    this.outside =
+        new OutsideClients(clients, outsideWrites, workers.reports(), config.access().role());
     this.workload =
         new WorkloadGenerator(
             gateway,
@@ -328,6 +334,7 @@ final class ClusterComponents {
             workload,
             gateway,
             clientSide,
+            workers,
             program == null ? null : program.cluster);
     QuorumRecovery quorum =
         new QuorumRecovery(context, processes, client, writes, this::onQuorumRecovered);
@@ -344,6 +351,7 @@ final class ClusterComponents {
             new LogCommands(context, compactions, scans, states),
             new OperatorCommands.Recovery(scans, comparison, repairs, backups, quorum),
             new CertificateRenewal(exposed),
+            new WorkerOperations(workers, faults),
             external);
     Nemesis nemesis = new Nemesis(exposed, silent);
     membership.onAdded(nemesis::onVoterAdded);

@@ -12,7 +12,9 @@ import io.lifeboat.cluster.membership.NodeProcesses;
 import io.lifeboat.cluster.membership.RollingRestart;
 import io.lifeboat.cluster.membership.SiteOperations;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.cluster.nemesis.CertificateRenewal;
+import io.lifeboat.cluster.nemesis.worker.WorkerOperations;
 import io.lifeboat.cluster.node.ClusterContext;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.recovery.backup.BackupService;
@@ -30,6 +32,7 @@ record OperatorCommands(
     LogCommands logs,
     Recovery recovery,
     CertificateRenewal certificates,
+    WorkerOperations workers,
     @Nullable ExternalParts external) {
 
   /** Starts and stops nodes, and changes who is a member and who leads. */
@@ -100,6 +103,18 @@ record OperatorCommands(
       case OperatorCommand.RepairRecords(NodeId node) ->
           recovery.repairs().repairRecords(id, context.nodeHandle(node));
       case OperatorCommand.RenewCertificates() -> certificates.renew(id);
+      case OperatorCommand.StartWorkers c -> workers.pool().start(id, c.times());
+      case OperatorCommand.SetLease c -> {
+        workers.pool().setTimes(id, c.times());
+        yield Outcomes.ok();
+      }
+      case OperatorCommand.RaiseToken() -> {
+        workers.pool().raiseToken();
+        yield Outcomes.ok();
+      }
+      case OperatorCommand.StartWorker(WorkerTarget worker) -> workers.start(id, worker);
+      case OperatorCommand.ConfirmProgram() -> Outcomes.ok();
+      case OperatorCommand.RemoveWorkers() -> workers.remove(id);
       case OperatorCommand.BackUp() -> recovery.backups().backUp(id);
       case OperatorCommand.VerifyBackup(String name) -> recovery.backups().verify(id, name);
       case OperatorCommand.RestoreBackup c ->

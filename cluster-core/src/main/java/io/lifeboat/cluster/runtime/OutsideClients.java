@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.node.Outcomes;
 import io.lifeboat.cluster.storage.keyvalue.Versioned;
 import io.lifeboat.cluster.text.Phrase;
+import io.lifeboat.cluster.worker.WorkReports;
 import io.lifeboat.cluster.workload.OutsideWrites;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Admits the requests of outside clients, and words the answers. A request that no cluster would
  * serve never reaches the gateway, so that it does not count against the service. Thread-safe.
  */
-record OutsideClients(ClientRequests requests, OutsideWrites writes, AccessRole role)
+record OutsideClients(
+    ClientRequests requests, OutsideWrites writes, WorkReports reports, AccessRole role)
     implements ClientPort {
   @Override
   public KeyLimits limits() {
@@ -34,14 +36,26 @@ record OutsideClients(ClientRequests requests, OutsideWrites writes, AccessRole 
 
   @Override
   public CompletionStage<ClientAnswer> send(ClientRequest request) {
-    Operation operation =
-        switch (request) {
-          case ClientRequest.Get get -> new Operation.Get(get.key());
-          case ClientRequest.Put put -> new Operation.Put(put.key(), put.value());
-          case ClientRequest.PutIfAbsent put ->
-              new Operation.CompareAndSet(put.key(), null, put.value());
-          case ClientRequest.Delete delete -> new Operation.Delete(delete.key());
-        };
+    return switch (request) {
+      case ClientRequest.Get get -> send(request, new Operation.Get(get.key()));
+      case ClientRequest.Put put -> send(request, new Operation.Put(put.key(), put.value()));
+      case ClientRequest.PutIfAbsent put ->
+          send(request, new Operation.CompareAndSet(put.key(), null, put.value()));
+      case ClientRequest.Delete delete -> send(request, new Operation.Delete(delete.key()));
+      case ClientRequest.Work work -> CompletableFuture.completedStage(report(work));
+    };
+  }
+
+  private ClientAnswer report(ClientRequest.Work work) {
+    if (role == AccessRole.VIEWER) {
+      return new ClientAnswer.Refused(Cause.FORBIDDEN, Explanation.NEEDS_OPERATOR.of());
+    }
+    return requests.isPaused()
+        ? new ClientAnswer.Refused(Cause.UNAVAILABLE, Explanation.CLOCK_PAUSED.of())
+        : reports.report(work.worker(), work.token());
+  }
+
+  private CompletionStage<ClientAnswer> send(ClientRequest request, Operation operation) {
     ClientAnswer refusal = refusal(operation);
     if (refusal != null) {
       return CompletableFuture.completedStage(refusal);

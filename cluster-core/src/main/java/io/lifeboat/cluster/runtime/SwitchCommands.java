@@ -61,7 +61,7 @@ record SwitchCommands(
         }
         storeBackupSchedule(false); // the level decides again
         Set<SwitchName> wanted = NotOffered.switchesOf(context.config.engine(), level);
-        for (SwitchName name : SwitchName.values()) {
+        for (SwitchName name : SwitchName.ofCluster()) {
           if (wanted.contains(name) != switchesOn.contains(name)) {
             set(id, name, wanted.contains(name));
           }

@@ -37,7 +37,8 @@ public sealed interface Check
         Check.Repaired,
         AlarmNotRaised,
         LatencyAtMost,
-        ServedAtLeast {
+        ServedAtLeast,
+        WorkCheck {
   /**
    * If the total scheduling delay of threads reaches this value, requests can time out without any
    * fault.

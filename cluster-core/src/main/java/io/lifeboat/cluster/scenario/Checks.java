@@ -40,6 +40,8 @@ final class Checks {
       Property.whole("atLeast", 0, MAX_CHANGES, 0);
   private static final Property<Shape.Whole> AT_MOST =
       Property.whole("atMost", 0, MAX_CHANGES).optional();
+  private static final Property<Shape.Whole> STALE_WRITES =
+      Property.whole("count", 0, MAX_CHANGES, 0);
   private static final Property<Shape.Whole> QUIET = Property.whole("quietLastMs", 0, MAX_MS, 0);
   private static final Property<Shape.ListOf> ALARMS =
       Property.list(
@@ -106,6 +108,13 @@ final class Checks {
     kinds.put(
         LatencyAtMost.NAME,
         new Kind(RequestSelection.fieldsAfter(LATENCY, PERCENTILE), Checks::readLatency));
+    for (WorkCheck.Figure figure : WorkCheck.Figure.values()) {
+      Property<Shape.Whole> limit =
+          figure == WorkCheck.Figure.STALE_WRITES ? STALE_WRITES : UNAVAILABLE;
+      kinds.put(
+          figure.checkName(),
+          new Kind(List.of(limit), fields -> new WorkCheck(figure, fields.wholeNumber(limit))));
+    }
     return kinds;
   }
 

@@ -55,6 +55,9 @@ final class DescribedSteps {
     if (description.targets() == Description.Targets.SITE) {
       fields.add(StepFields.SITE);
     }
+    if (description.targets() == Description.Targets.WORKER) {
+      fields.add(StepFields.WORKER);
+    }
     fields.addAll(others);
     fields.addAll(parameterFields(description));
     if (description.hasEvenIfLast()) {
@@ -98,6 +101,9 @@ final class DescribedSteps {
             .with(Arguments.DURATION, durationMs);
     if (kind.description().targets() == Description.Targets.SITE) {
       arguments = arguments.with(Arguments.SITE, context.readSite(step));
+    }
+    if (kind.description().targets() == Description.Targets.WORKER) {
+      arguments = arguments.with(Arguments.WORKER, step.word(StepFields.WORKER));
     }
     if (target == null) {
       return new StepAction.Fixed(kind.create(arguments));

@@ -47,6 +47,9 @@ final class RecoveryState {
           FaultKind.ISOLATE,
           FaultKind.SITE_LOST,
           FaultKind.SITE_CUT,
+          FaultKind.WORKER_FREEZE,
+          FaultKind.WORKER_KILL,
+          FaultKind.WORKER_CUT,
           FaultKind.HOT_KEY,
           FaultKind.WRONG_APPLY,
           FaultKind.WIPED_DISK);

@@ -39,7 +39,8 @@ record RunEvidence(
     List<RecoveryResult> recoveries,
     boolean faultsEnded,
     List<Fact.RepairChanged> repairs,
-    @Nullable Symptoms symptoms) {
+    @Nullable Symptoms symptoms,
+    WorkCheck.Work work) {
 
   public RunEvidence {
     recoveries = List.copyOf(recoveries);

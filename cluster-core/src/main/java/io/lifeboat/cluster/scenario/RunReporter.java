@@ -100,7 +100,8 @@ final class RunReporter {
             sequence.recoveries(),
             sequence.haveFaultsEnded(),
             state.repairs(),
-            symptoms == null ? null : symptoms.with(account));
+            symptoms == null ? null : symptoms.with(account),
+            state.work());
     List<CheckResult> checks = new ArrayList<>();
     scenario.effectiveChecks().forEach(check -> checks.add(check.evaluate(evidence)));
     checks.add(checkStepsExecuted(sequence.steps()));

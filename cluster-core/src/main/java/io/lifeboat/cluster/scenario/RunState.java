@@ -1,6 +1,7 @@
 package io.lifeboat.cluster.scenario;
 
 import io.lifeboat.cluster.account.ServiceAccount;
+import io.lifeboat.cluster.account.WorkAccount;
 import io.lifeboat.cluster.checker.AvailabilityTracker;
 import io.lifeboat.cluster.checker.CheckResult;
 import io.lifeboat.cluster.checker.DigestAgreement;
@@ -55,6 +56,8 @@ final class RunState implements FactListener {
   private SafetyChecker safety = SafetyChecker.start();
   private FailoverTracker failovers = FailoverTracker.start();
   private ServiceAccount account = ServiceAccount.EMPTY;
+  private WorkAccount work = WorkAccount.EMPTY;
+  private long ledgerWrites;
   private long lastAtMicros;
   private long lastSequence;
   private long elections;
@@ -102,6 +105,7 @@ final class RunState implements FactListener {
     lastSequence = record.sequence();
     safety = safety.next(record);
     account = account.next(record);
+    work = work.next(record.fact(), record.atMicros());
     digests.accept(record);
     availability.accept(record);
     operations.accept(record);
@@ -129,6 +133,7 @@ final class RunState implements FactListener {
       }
       case Fact.LeaderReady ready -> leaderReady = true;
       case Fact.FirstWriteAcknowledged first -> firstWrite = true;
+      case Fact.LedgerWritten _ -> ledgerWrites++;
       case Fact.FactsDropped dropped -> missingFacts += dropped.count();
       case Fact.ClientOperations period -> {
         quietSequence = isQuiet(period) ? record.sequence() : 0;
@@ -260,6 +265,11 @@ final class RunState implements FactListener {
 
   synchronized ServiceAccount account() {
     return account;
+  }
+
+  synchronized WorkCheck.Work work() {
+    return new WorkCheck.Work(
+        ledgerWrites, work.staleAccepted(), work.refused(), work.idleMicros(lastAtMicros) / 1_000);
   }
 
   synchronized SafetyChecker safety() {

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.cluster.text.FileError;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,8 @@ final class StepFields {
 
   static final Property<Shape.AnyOf> NODE = node("node");
   static final Property<Shape.Text> SITE = Property.of(Arguments.SITE, Shape.Text.OWN_NAME);
+  static final Property<Shape.Words<WorkerTarget>> WORKER =
+      Property.constant(Arguments.WORKER, WorkerTarget.class);
   static final Property<Shape.Whole> DURATION =
       Property.whole(Arguments.DURATION, 1, ScenarioParser.MAX_DURATION_MS).optional();
   static final Property<Shape.Text> REASON =

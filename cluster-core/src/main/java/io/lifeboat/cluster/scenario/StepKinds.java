@@ -97,7 +97,13 @@ public final class StepKinds {
   /** Null for a command that only the console gives. */
   private static @Nullable Kind kindOf(CommandType command) {
     return switch (command.word()) {
-      case "act-on-message", "find-keys", "inspect-log", "inspect-records", "logbook" -> null;
+      case "act-on-message",
+          "confirm-program",
+          "find-keys",
+          "inspect-log",
+          "inspect-records",
+          "logbook" ->
+          null;
       case "start-with-flags" -> DescribedSteps.of(command, FLAGS, StepKinds::parseFlags);
       case "partition" -> LinkSteps.PARTITION;
       case "majorities-ring" -> LinkSteps.RING;

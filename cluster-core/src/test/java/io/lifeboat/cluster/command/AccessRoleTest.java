@@ -27,12 +27,13 @@ class AccessRoleTest {
           VIEWER     | 'client-read find-keys local-read inspect-log inspect-records'
           OPERATOR   | 'start stop restart rolling-restart transfer-leadership compact workload
                         client-write add-node remove-node replace-node recover-quorum fence-site
+                     set-lease start-worker raise-token confirm-program
                         start-with-flags scrub compare-replicas delete-old-load
                         rebuild repair-records back-up verify-backup restore-backup
                         renew-certificates switch force-switch choose-level activate-policy
                         set-tolerance note act-on-alarm take-hint diagnose end-drill unfreeze attend'
           INSTRUCTOR | 'rejoin revert heal-all rearm pause-clock resume-clock step-clock set-speed begin-drill begin-malfunction give-cue
-                        housekeeping hold reference-plays final-score'
+                        housekeeping hold reference-plays final-score start-workers remove-workers'
           """)
   void everyCommandRequiresItsListedRole(AccessRole role, String commands) {
     assertThat(

@@ -52,11 +52,14 @@ final class LogbookSamples {
     PlayOutcome.Action restore =
         new PlayOutcome.Action(56_000, new OperatorCommand.RestoreBackup("latest", null));
     return new LogbookCommand.ReferencePlays(
-        new PlayOutcome(List.of(), 0L, 60, 0, 0, List.of(), List.of("limit"), List.of(), List.of()),
+        new PlayOutcome(
+            List.of(), 0L, 60, 0, 0, 0, 0, List.of(), List.of("limit"), List.of(), List.of()),
         new PlayOutcome(
             List.of(second),
             250L,
             7,
+            0,
+            0,
             0,
             0,
             List.of(PlayOutcome.Irreversible.RESTORE),

@@ -24,6 +24,7 @@ import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.InFlightMessage;
 import io.lifeboat.cluster.model.JudgementLimit;
 import io.lifeboat.cluster.model.KeySample;
+import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
@@ -50,6 +51,8 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.TroubleSign;
+import io.lifeboat.cluster.model.Worker;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.Phrase;
 import java.util.ArrayList;
@@ -166,6 +169,11 @@ public final class SampleFacts {
     facts.add(new Fact.BallotOvertaken(N1, 21, N2, 22));
     facts.add(new Fact.NodesHosted(Map.of(N1, "a")));
     facts.add(new Fact.LeaderPlaced());
+    facts.add(new Fact.LeaseTimesSet(LeaseTimes.DEFAULT));
+    facts.add(new Fact.LeaseWritten("A", 3, 6_000));
+    facts.add(new Fact.WorkerChanged(new Worker("A", 3, Worker.Status.FROZEN, true)));
+    facts.add(new Fact.LedgerWritten("A", 3, true, false));
+    facts.add(new Fact.WorkersRemoved());
     Site east = new Site("East", List.of(N1), Map.of("West", 60), true, Site.Status.UP);
     Site west = new Site("West", List.of(N2), Map.of("East", 60), false, Site.Status.LOST);
     facts.add(
@@ -273,6 +281,15 @@ public final class SampleFacts {
             new NemesisCommand.LoseSite("West", 900),
             new NemesisCommand.CutSite("West", 0),
             new OperatorCommand.FenceSite("West"),
+            new OperatorCommand.StartWorkers(6_000, 4_000, 500),
+            new OperatorCommand.SetLease(15_000, 10_000, 2_000),
+            new NemesisCommand.FreezeWorker(WorkerTarget.ACTIVE, 900),
+            new NemesisCommand.KillWorker(WorkerTarget.A, 0),
+            new NemesisCommand.CutWorker(WorkerTarget.STANDBY, 0),
+            new OperatorCommand.StartWorker(WorkerTarget.A),
+            new OperatorCommand.RaiseToken(),
+            new OperatorCommand.ConfirmProgram(),
+            new OperatorCommand.RemoveWorkers(),
             new NemesisCommand.ExhaustMemory(N2, 0),
             new NemesisCommand.FillDisk(N2, 0),
             new NemesisCommand.ExpireCertificate(N2, 30, 0),

@@ -3,6 +3,7 @@ package io.lifeboat.cluster.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.CommandKind;
+import io.lifeboat.cluster.command.Description;
 import io.lifeboat.cluster.fault.FaultDefinition;
 import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.EngineKind;
@@ -53,6 +54,7 @@ class PlanGeneratorTest {
     expected.remove(CommandKind.FENCE_SITE.word());
     Faults.ALL.stream()
         .filter(fault -> fault.described().huntWeight() == 0)
+        .filter(fault -> fault.description().targets() != Description.Targets.WORKER)
         .forEach(fault -> expected.remove(fault.word()));
     assertThat(words).containsExactlyInAnyOrderElementsOf(expected);
     assertThat(events).containsAll(List.of(EventKind.values()));
@@ -111,7 +113,7 @@ class PlanGeneratorTest {
       switch (step.word()) {
         case "switch" ->
             assertThat(Json.of(step.fields().get("name")))
-                .isIn("\"auto-repair\"", "\"scheduled-backup\"", "\"pre-vote\"");
+                .isIn("\"auto-repair\"", "\"scheduled-backup\"", "\"pre-vote\"", "\"fencing\"");
         case "set-tolerance" -> assertThat(step.fields().get("level")).isNotEqualTo("none");
         case "force-switch", "choose-level" -> assertThat(step.fields()).containsKey("durationMs");
         default -> assertThat(step.fields()).containsEntry("expect", "any");

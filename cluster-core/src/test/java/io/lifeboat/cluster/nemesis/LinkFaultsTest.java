@@ -65,7 +65,8 @@ class LinkFaultsTest {
     faults = new FaultLifecycle(context);
     nemesis =
         new Nemesis(
-            new Nemesis.Parts(context, faults, null, null, null, null, null, null, null), null);
+            new Nemesis.Parts(context, faults, null, null, null, null, null, null, null, null),
+            null);
   }
 
   private static Address at(int port) {

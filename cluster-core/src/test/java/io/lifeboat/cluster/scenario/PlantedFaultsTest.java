@@ -297,7 +297,8 @@ class PlantedFaultsTest {
         List.of(),
         false,
         List.of(),
-        null);
+        null,
+        new WorkCheck.Work(0, 0, 0, 0));
   }
 
   /** A period in which ten requests of each kind were left to time out. */
@@ -346,7 +347,8 @@ class PlantedFaultsTest {
         List.of(new RecoveryResult(stage, "", false, 1, 0, false)),
         true,
         List.of(),
-        null);
+        null,
+        new WorkCheck.Work(0, 0, 0, 0));
   }
 
   private static Stream<Planted> repairFaults() {
@@ -402,6 +404,7 @@ class PlantedFaultsTest {
         List.of(),
         false,
         state.repairs(),
-        null);
+        null,
+        new WorkCheck.Work(0, 0, 0, 0));
   }
 }

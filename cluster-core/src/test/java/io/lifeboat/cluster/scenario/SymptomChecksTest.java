@@ -32,7 +32,8 @@ class SymptomChecksTest {
         List.of(),
         true,
         List.of(),
-        symptoms);
+        symptoms,
+        new WorkCheck.Work(0, 0, 0, 0));
   }
 
   private static Verdict verdict(String check, Symptoms symptoms, long lateMs)

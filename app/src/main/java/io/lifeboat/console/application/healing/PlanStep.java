@@ -7,6 +7,7 @@ import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
 import io.lifeboat.cluster.command.OperatorCommand.SetWorkload;
+import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.command.SwitchCommand.ActivatePolicy;
 import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
@@ -156,6 +157,8 @@ public record PlanStep(
         switch (command) {
           case RevertFault(String id) -> id;
           case ForceSwitch c -> EnumNames.kebabCase(c.name()) + " auto";
+          case SwitchCommand.SetSwitch c ->
+              EnumNames.kebabCase(c.name()) + (c.on() ? " on" : " off");
           case ChooseLevel _ -> "auto";
           case SetWorkload c -> "operationsPerSecond=" + c.settings().operationsPerSecond();
           case OperatorCommand.FenceSite(String site) ->

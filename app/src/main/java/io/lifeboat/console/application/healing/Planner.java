@@ -2,6 +2,7 @@ package io.lifeboat.console.application.healing;
 
 import com.google.common.collect.Sets;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.OperatorCommand.AddNode;
 import io.lifeboat.cluster.command.OperatorCommand.RebuildNode;
 import io.lifeboat.cluster.command.OperatorCommand.RecoverQuorum;
@@ -11,6 +12,7 @@ import io.lifeboat.cluster.fault.FaultDescription.Harm;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.Quorum;
+import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.quorum.SiteOutlook;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.command.SurvivorPreview;
@@ -18,15 +20,18 @@ import io.lifeboat.console.application.engine.TerminalStep;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ServiceStatus;
+import io.lifeboat.console.application.state.WorkState;
 import io.lifeboat.console.application.state.alarm.AlarmKind;
 import io.lifeboat.console.application.state.headline.OutageReason;
 import io.lifeboat.console.application.state.headline.WriteRefusal;
 import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.state.narration.WorkerFormatter;
 import io.lifeboat.console.application.state.reducer.ServiceJudge;
 import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.SiteOf;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.text.WorkerMsg;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,6 +61,7 @@ final class Planner {
 
   static List<PlanStep> stepsFor(ConsoleState state) {
     Planner planner = new Planner(state);
+    planner.protectLedger();
     if (planner.restoreService()) {
       // Without credentials, not even the members can be changed.
       planner.addStepFor(AlarmKind.NO_CREDENTIALS);
@@ -94,6 +100,28 @@ final class Planner {
         .filter(alarm -> !alarm.clearing() && alarm.key().kind() == kind)
         .findFirst()
         .ifPresent(alarm -> steps.add(PlanStep.of(alarm, state)));
+  }
+
+  /** The ledger is outside the cluster, so neither step needs a quorum. */
+  private void protectLedger() {
+    WorkState work = state.work();
+    if (work.workers().areTokensSetBack()) {
+      add(
+          new OperatorCommand.RaiseToken(),
+          Text.of(WorkerMsg.RAISE_BRINGS),
+          Text.of(WorkerMsg.SET_BACK, WorkerFormatter.token(work.workers().highestToken())));
+    }
+    if (!state.isFencing()
+        && (work.superseded().isPresent() || work.acceptsStaleWrites(state.nowMicros()))) {
+      Text sign =
+          work.superseded()
+              .map(late -> Text.of(WorkerMsg.HAS_LOST_LEASE, late.name()))
+              .orElse(Text.of(WorkerMsg.SIGN_STALE));
+      add(
+          new SwitchCommand.SetSwitch(SwitchName.FENCING, true),
+          Text.of(WorkerMsg.FENCING_BRINGS),
+          sign);
+    }
   }
 
   // Service

@@ -194,13 +194,15 @@ record KeyRequests(ClientPort clients, Supplier<ConsoleState> state, Messages me
     return Phrases.toText(RequestOutcomes.explain(reason, now.topology(), now.ledger()));
   }
 
-  private static int statusOf(ClientAnswer.Cause cause) {
+  static int statusOf(ClientAnswer.Cause cause) {
     return switch (cause) {
       case UNAVAILABLE -> 503;
       case TOO_LARGE -> 413;
       case STORE_FULL -> 507;
       case FORBIDDEN -> 403;
       case KEY_HAS_VALUE -> 412;
+      case OLDER_TOKEN -> 409;
+      case TOO_MANY -> 429;
     };
   }
 }

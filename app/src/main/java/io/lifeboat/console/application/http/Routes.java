@@ -56,6 +56,7 @@ final class Routes {
     boolean reads = Set.of("GET", "HEAD").contains(exchange.getRequestMethod());
     return switch (Route.of(path)) {
       case KEYS -> new KeyRequests(clients, state, messages).answer(exchange);
+      case LEDGER -> new LedgerRequests(clients, messages).answer(exchange);
       case HEALTH -> reads ? health(state.get(), messages) : readOnly(messages);
       case METRICS -> reads ? Metrics.of(state.get(), counters) : readOnly(messages);
       case UNKNOWN -> Response.line(404, messages.get(HttpMsg.WRONG_PATH));
@@ -64,12 +65,14 @@ final class Routes {
 
   private enum Route {
     KEYS,
+    LEDGER,
     HEALTH,
     METRICS,
     UNKNOWN;
 
     static Route of(String path) {
       return switch (path) {
+        case "/ledger" -> LEDGER;
         case "/health" -> HEALTH;
         case "/metrics" -> METRICS;
         default -> path.startsWith(KeyRequests.PATH) ? KEYS : UNKNOWN;

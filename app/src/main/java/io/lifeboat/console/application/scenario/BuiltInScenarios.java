@@ -56,7 +56,9 @@ public final class BuiltInScenarios {
           "paxos-bit-flip",
           "paxos-bit-flip-bare",
           "silent-change",
-          "software-bug");
+          "software-bug",
+          "paused-holder",
+          "paused-holder-fenced");
 
   /** The extension of their file names. */
   public static final String SUFFIX = ".json";

@@ -55,6 +55,7 @@ public record ConsoleState(
     SafetyState safety,
     DetectionState detection,
     DegradationState degradation,
+    WorkState work,
     AlarmSummary alarms,
     RunHistory record) {
 
@@ -99,6 +100,7 @@ public record ConsoleState(
         SafetyState.NONE,
         DetectionState.NONE,
         DegradationState.NONE,
+        WorkState.NONE,
         AlarmSummary.NONE,
         RunHistory.NONE);
   }
@@ -141,6 +143,7 @@ public record ConsoleState(
         safety,
         detection,
         degradation,
+        work,
         nextAlarms,
         nextRecord);
   }
@@ -172,6 +175,11 @@ public record ConsoleState(
   /** What the loss of a site would do. A node or a link that is too slow is no reserve. */
   public SiteOutlook sites() {
     return new SiteOutlook(system(), Reserve.of(this).timely(topology()));
+  }
+
+  /** Whether the workers' ledger refuses writes with older tokens. */
+  public boolean isFencing() {
+    return switchesOn.contains(SwitchName.FENCING);
   }
 
   public Phase phase() {

@@ -54,6 +54,7 @@ public record LoggedCommand(
           OperatorCommand.ScrubNode _,
           OperatorCommand.CompareReplicas _,
           OperatorCommand.BackUp _,
+          OperatorCommand.ConfirmProgram _,
           OperatorCommand.VerifyBackup _ ->
           false;
       default -> true;

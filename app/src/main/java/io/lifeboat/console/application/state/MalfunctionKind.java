@@ -53,6 +53,8 @@ public enum MalfunctionKind {
   CONNECTIONS_REFUSED(Family.IDENTITY, false),
   SITE_DARK(Family.SITE, false),
   FAR_LEADER(Family.SITE, false),
+  WORKER_PAUSED(Family.WORKERS, false),
+  WORKER_DEADLINE(Family.WORKERS, false),
   /** A fault that ends by itself, and leaves nothing to repair. */
   NOTHING_LASTING(Family.PASSING, false);
 
@@ -74,6 +76,7 @@ public enum MalfunctionKind {
     CLIENTS,
     IDENTITY,
     SITE,
+    WORKERS,
     PASSING
   }
 
@@ -113,6 +116,8 @@ public enum MalfunctionKind {
           FORGOTTEN_SWITCH,
           SITE_DARK,
           FAR_LEADER,
+          WORKER_PAUSED,
+          WORKER_DEADLINE,
           NOTHING_LASTING ->
           false;
       default -> true;

@@ -2,8 +2,10 @@ package io.lifeboat.console.application.terminal;
 
 import static io.lifeboat.console.application.text.EnumNames.kebabCase;
 
+import io.lifeboat.cluster.account.WorkAccount;
 import io.lifeboat.cluster.model.EngineKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.Worker;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.healing.PlanStep;
 import io.lifeboat.console.application.healing.RecoveryPlan;
@@ -64,6 +66,9 @@ final class StatusJson {
                   .put("retriesPerSecond", Math.round(traffic.clientRetries()))
                   .put("waiting", traffic.waiting()));
     }
+    if (!state.work().workers().isEmpty()) {
+      describeWork(state, root.putObject("ledger"));
+    }
     StatusTable.switchesOn(state).forEach(root.putArray("switchesOn")::add);
     ArrayNode faults = root.put("faultsLocked", state.areFaultsLocked()).putArray("faults");
     state
@@ -123,5 +128,22 @@ final class StatusJson {
     }
     row.put("checksum", checksum.digits()).put("replica", kebabCase(checksum.standing()));
     row.put("version", state.run().deployment().external().memberVersions().get(node.node()));
+  }
+
+  private static void describeWork(ConsoleState state, ObjectNode ledger) {
+    WorkAccount account = state.work().account();
+    ArrayNode workers =
+        ledger
+            .put("staleWritesAccepted", account.staleAccepted())
+            .put("writesRefused", account.refused())
+            .put("withoutWorkerMs", account.idleMicros(state.nowMicros()) / 1_000)
+            .putArray("workers");
+    for (Worker worker : account.workers().all()) {
+      workers
+          .addObject()
+          .put("name", worker.name())
+          .put("active", worker.works())
+          .put("token", worker.token() > 0 ? (Long) worker.token() : null);
+    }
   }
 }

@@ -21,6 +21,7 @@ import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.NodeFormatter;
 import io.lifeboat.console.application.state.narration.SiteFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.state.narration.WorkerFormatter;
 import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.EnumNames;
@@ -82,6 +83,7 @@ final class StatusTable {
         .forEach(row -> lines.add(row.stripTrailing()));
     lines.add("");
     SiteFormatter.lines(state).forEach(line -> lines.add(messages.format(line)));
+    WorkerFormatter.lines(state).forEach(line -> lines.add(messages.format(line)));
     Optional.ofNullable(external.clusterVersion())
         .ifPresent(version -> lines.add(messages.get(TerminalMsg.CLUSTER_VERSION, version)));
     state.storeUse().ifPresent(use -> lines.add(messages.format(use.describe())));

@@ -24,7 +24,9 @@ public record TerminalRequest(Kind kind, Language language, Path directory, List
     CLIENT_REQUEST,
     ENGINE,
     TASK,
-    POLICY
+    POLICY,
+    /** A worker's name and token, for the ledger. */
+    WORK
   }
 
   List<String> encode() {

@@ -1,6 +1,9 @@
 package io.lifeboat.console.application.terminal;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.client.ClientAnswer;
+import io.lifeboat.cluster.client.ClientPort;
+import io.lifeboat.cluster.client.ClientRequest;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.KeyLimits;
 import io.lifeboat.cluster.command.NemesisCommand;
@@ -20,7 +23,9 @@ import io.lifeboat.console.application.state.reducer.ConsoleStore;
 import io.lifeboat.console.application.terminal.TerminalReply.Result;
 import io.lifeboat.console.application.text.ClockMsg;
 import io.lifeboat.console.application.text.EnumNames;
+import io.lifeboat.console.application.text.HttpMsg;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.TerminalMsg;
 import io.lifeboat.console.application.text.Text;
@@ -35,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** Answers a terminal from the state and with the commands of a window. */
 public final class TerminalService {
   private final Cluster cluster;
+  private final ClientPort clients;
   private final CommandService commands;
   private final ObservedCluster observed;
   private final Supplier<Restriction> restriction;
@@ -58,7 +64,9 @@ public final class TerminalService {
    * @param cluster the cluster as the terminal's user may see it
    * @param store the state of that cluster
    */
-  public TerminalService(Cluster cluster, ConsoleStore store, Supplier<Restriction> restriction) {
+  public TerminalService(
+      Cluster cluster, ConsoleStore store, ClientPort clients, Supplier<Restriction> restriction) {
+    this.clients = clients;
     this.cluster = cluster;
     this.restriction = restriction;
     commands =
@@ -85,6 +93,7 @@ public final class TerminalService {
         Messages.of(request.language()).forEngine(engine).forSystem(cluster.config().system());
     if (request.kind() != TerminalRequest.Kind.ENGINE
         && request.kind() != TerminalRequest.Kind.TASK
+        && request.kind() != TerminalRequest.Kind.WORK
         && restriction.get() == Restriction.CLUSTER_HIDDEN) {
       return TerminalReply.of(Result.REFUSED, messages.get(TerminalMsg.CLUSTER_HIDDEN));
     }
@@ -102,6 +111,7 @@ public final class TerminalService {
               .map(policy -> TerminalReply.done(policy.text().stripTrailing()))
               .orElseGet(
                   () -> TerminalReply.of(Result.REFUSED, messages.get(TerminalMsg.NO_SCRIPT)));
+      case WORK -> reportWork(request.words(), messages);
       case TASK -> tasks.apply(request.words(), messages);
       case ENGINE ->
           TerminalReply.done(
@@ -112,6 +122,14 @@ public final class TerminalService {
                       command ->
                           observed.awaitOutcomes(List.of(cluster.submit(command))).getFirst()));
     };
+  }
+
+  private TerminalReply reportWork(List<String> words, Messages messages) {
+    ClientRequest work = ClientRequest.Work.of(words.getFirst(), words.getLast());
+    return clients.send(work).toCompletableFuture().join() instanceof ClientAnswer.Refused refused
+        ? TerminalReply.of(
+            Result.REFUSED, messages.get(HttpMsg.REFUSED, Phrases.toText(refused.why())))
+        : TerminalReply.done("");
   }
 
   private TerminalReply answerStep(TerminalRequest request, Messages messages) {

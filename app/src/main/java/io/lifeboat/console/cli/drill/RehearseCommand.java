@@ -9,6 +9,7 @@ import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.RehearsalMsg;
 import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.text.WorkerMsg;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.rehearsal.CureParser;
 import io.lifeboat.console.application.training.rehearsal.CureStep;
@@ -86,7 +87,9 @@ final class RehearseCommand extends BaseCommand {
                         RehearsalMsg.PROGRESS, ms / 1_000, drill.limits().timeMs() / 1_000),
                     false));
     Optional<Text> problem =
-        DrillCompatibility.findProblem(drill, cure.orElse(List.of()), config.hosting());
+        drill.waitsForProgram()
+            ? Optional.of(Text.of(WorkerMsg.NEEDS_PROGRAM))
+            : DrillCompatibility.findProblem(drill, cure.orElse(List.of()), config.hosting());
     if (problem.isPresent()) {
       throw new UserErrorException(RehearsalMsg.CANNOT_START, drillArgument, problem.get());
     }

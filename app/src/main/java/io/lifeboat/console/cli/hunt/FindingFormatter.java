@@ -26,6 +26,7 @@ final class FindingFormatter {
       case REFUSAL_HAD_EFFECT -> Text.of(HuntMsg.REFUSAL_HAD_EFFECT, evidence);
       case WRONG_REPLICA_ANSWERED -> Text.of(HuntMsg.WRONG_REPLICA_ANSWERED, evidence);
       case SWITCH_CONTRADICTED -> Text.of(HuntMsg.SWITCH_CONTRADICTED, evidence);
+      case LEASE_BROKEN -> Text.of(HuntMsg.LEASE_BROKEN, evidence);
       case FAILURE_UNANNOUNCED -> Text.of(HuntMsg.FAILURE_UNANNOUNCED, evidence);
       case STALE_ALARM -> Text.of(HuntMsg.STALE_ALARM, evidence);
       case SERVICE_LOST -> Text.of(HuntMsg.SERVICE_LOST, evidence);

@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code status}, {@code put}, {@code get} and {@code do}. */
+/** The commands {@code status}, {@code put}, {@code get}, {@code work} and {@code do}. */
 public final class LiveCommands {
   private static final String DONE = "0:${terminal.exit-done}";
   private static final String REFUSED = "1:${terminal.exit-refused}";
@@ -133,6 +133,26 @@ public final class LiveCommands {
           from == null
               ? List.of("client-read", "key=" + key, priority.name())
               : List.of("local-read", "key=" + key, "node=" + from));
+    }
+  }
+
+  @Command(
+      description = "${terminal.work-about}",
+      exitCodeList = {DONE, REFUSED, USAGE, NOT_KNOWN, UNEXPECTED})
+  public static final class Work extends BaseCommand {
+    @Parameters(index = "0", paramLabel = "NAME", description = "${terminal.parameter-worker}")
+    private String name = "";
+
+    @Parameters(index = "1", paramLabel = "TOKEN", description = "${terminal.parameter-token}")
+    private String token = "";
+
+    public Work(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run() throws UserErrorException {
+      return send(context, Kind.WORK, List.of(name, token));
     }
   }
 

@@ -45,7 +45,7 @@ public final class TaskCommand extends BaseCommand {
   static final class Actions implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return List.of("ack", "hint", "answer", "postpone", "finish").iterator();
+      return List.of("ack", "ready", "hint", "answer", "postpone", "finish").iterator();
     }
   }
 }

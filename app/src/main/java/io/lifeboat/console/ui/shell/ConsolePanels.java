@@ -231,7 +231,7 @@ final class ConsolePanels {
     side.show(shown);
     ring.setShowsSelection(side.showsNode());
     dock.update(isEventful);
-    workspace.setDockCompact(dock.isCompact());
+    workspace.setDockCompact(dock.isCompact(), !shown.work().workers().isEmpty());
     registry.show(shown, nowNanos, skipsCostly ? COSTLY : Set.of());
   }
 }

@@ -128,6 +128,8 @@ final class StagePictures {
     } else if (picture == StagePicture.LOG && hasSlots) {
       host.stage().setRight(slots.get());
       slots.get().show(state);
+    } else if (!state.work().workers().isEmpty()) {
+      host.stage().setRight(null); // The ledger has the figures that matter then.
     } else {
       host.stage().setRight(figures.get());
       figures.get().show(DemoMetrics.of(state), earlier, state);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.command.ClockCommand;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.LogbookCommand;
 import io.lifeboat.cluster.command.LogbookCommand.AlarmAct;
 import io.lifeboat.cluster.command.LogbookCommand.DrillEnd;
@@ -21,6 +22,7 @@ import io.lifeboat.cluster.model.DelayShape;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.FileDamage;
+import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.LinkShapes;
@@ -34,6 +36,8 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.TermRun;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.Worker;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.scenario.SystemFiles;
 import io.lifeboat.cluster.text.Phrase;
@@ -60,7 +64,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every preview as a person reads it, in each language, compared with golden files. */
 class CommandPreviewTest {
   private static final PlayOutcome NO_HARM =
-      new PlayOutcome(List.of(), 0L, 0, 0, 0, List.of(), List.of(), List.of(), List.of());
+      new PlayOutcome(List.of(), 0L, 0, 0, 0, 0, 0, List.of(), List.of(), List.of(), List.of());
   private static final NodeId N1 = NodeId.of(1);
   private static final NodeId N2 = NodeId.of(2);
   private static final NodeId N3 = NodeId.of(3);
@@ -344,6 +348,15 @@ class CommandPreviewTest {
         of("3 + 2 in two sites", inTwoSites(), new NemesisCommand.CutSite("Frankfurt", 0)),
         of("3 + 2 in two sites", inTwoSites(), new OperatorCommand.FenceSite("Paris")),
         of("3 + 2 in two sites", inTwoSites(), new OperatorCommand.AddNode(NodeId.of(6))),
+        of("n1 leads 3", Facts.healthy(3), CommandKind.START_WORKERS.createUsual(0)),
+        of("n1 leads 3", Facts.healthy(3), new OperatorCommand.ConfirmProgram()),
+        of("A is active", withWorkers(), new OperatorCommand.SetLease(15_000, 10_000, 2_000)),
+        of("A is active", withWorkers(), new NemesisCommand.FreezeWorker(WorkerTarget.ACTIVE, 0)),
+        of("A is active", withWorkers(), new NemesisCommand.KillWorker(WorkerTarget.B, 0)),
+        of("A is active", withWorkers(), new NemesisCommand.CutWorker(WorkerTarget.A, 0)),
+        of("A is active", withWorkers(), new OperatorCommand.StartWorker(WorkerTarget.STANDBY)),
+        of("A is active", withWorkers(), new OperatorCommand.RaiseToken()),
+        of("A is active", withWorkers(), new OperatorCommand.RemoveWorkers()),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.VerifyBackup("backup-1")),
         of("n1 leads 3", Facts.healthy(3), new OperatorCommand.RestoreBackup("backup-1", null)),
         of(
@@ -576,6 +589,13 @@ class CommandPreviewTest {
 
     assertThat(CommandCheck.check(new OperatorCommand.AddNode(N5), after).isAllowed()).isTrue();
     assertThat(CommandCheck.check(new OperatorCommand.StartNode(N2), after).isAllowed()).isFalse();
+  }
+
+  private static Facts withWorkers() {
+    return Facts.healthy(3)
+        .add(new Fact.LeaseTimesSet(LeaseTimes.DEFAULT))
+        .add(new Fact.WorkerChanged(Worker.running("A", 1)))
+        .add(new Fact.WorkerChanged(Worker.running("B", 0)));
   }
 
   private static Facts inTwoSites() {

@@ -55,7 +55,7 @@ public final class EtcdTerminal implements AutoCloseable {
                 .withTimeouts(1_000, 100));
     store = ConsoleStore.of(cluster);
     socket =
-        new TerminalService(cluster, store, () -> TerminalService.Restriction.NONE)
+        new TerminalService(cluster, store, cluster, () -> TerminalService.Restriction.NONE)
             .listen(home.resolve("lifeboat"));
     cluster.start().toCompletableFuture().join();
     awaitWrites(20);

@@ -68,7 +68,7 @@ final class ProbedCluster implements AutoCloseable {
     environment = cluster.environment();
     store = ConsoleStore.of(cluster);
     socket =
-        new TerminalService(cluster, store, () -> TerminalService.Restriction.NONE)
+        new TerminalService(cluster, store, cluster, () -> TerminalService.Restriction.NONE)
             .listen(home.resolve("lifeboat"));
   }
 

@@ -83,7 +83,10 @@ class AcceptedIsKeptTest {
     try (ServedCluster served = new ServedCluster(config);
         var _ =
             new TerminalService(
-                    served.cluster, served.store, () -> TerminalService.Restriction.NONE)
+                    served.cluster,
+                    served.store,
+                    served.cluster,
+                    () -> TerminalService.Restriction.NONE)
                 .listen(home)) {
       served.start();
       use.accept(new Console(served, home));

@@ -131,6 +131,20 @@ class HttpGatewayTest {
   }
 
   @Test
+  void passesReportsToLedger() throws Exception {
+    assertThat(curl("'/ledger?worker=a&token=7' -X POST").status()).isEqualTo(204);
+    answer =
+        new ClientAnswer.Refused(
+            ClientAnswer.Cause.OLDER_TOKEN, Explanation.TOKEN_IS_OLDER.of(6, 7));
+    assertThat(curl("'/ledger?token=6&worker=b' -X POST").status()).isEqualTo(409);
+    assertThat(curl("'/ledger?worker=a' -X POST").status()).isEqualTo(400);
+    assertThat(curl("'/ledger?worker=a&token=7'").status()).isEqualTo(405);
+
+    assertThat(sent)
+        .containsExactly(new ClientRequest.Work("a", 7), new ClientRequest.Work("b", 6));
+  }
+
+  @Test
   void headEvaluatesConditions() throws Exception {
     assertThat(curl("/kv/a -I -H 'If-None-Match: *'").status()).isEqualTo(304);
     assertThat(curl("/kv/a -I -H 'If-Match: \"a\"'").status()).isEqualTo(412);

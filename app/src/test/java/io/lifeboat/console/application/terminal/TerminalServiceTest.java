@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Command;
@@ -59,7 +60,7 @@ class TerminalServiceTest {
         visible instanceof TraineeCluster
             ? ConsoleStore.ofTrainee(visible)
             : ConsoleStore.of(visible);
-    service = new TerminalService(visible, store, () -> restriction);
+    service = new TerminalService(visible, store, (ClientPort) cluster, () -> restriction);
     expect(Result.DONE, Kind.STATUS, "");
     real.start().toCompletableFuture().join();
   }
@@ -95,6 +96,26 @@ class TerminalServiceTest {
     await()
         .atMost(LIMIT)
         .until(() -> ask(Kind.STEP, "client-write k " + value).result() == Result.DONE);
+  }
+
+  @Test
+  void ledgerJudgesReportsAndPlanOffersFencing() {
+    start(new EmbeddedCluster(CONFIG));
+    awaitWrite("1");
+    expect(Result.DONE, Kind.WORK, "new 9");
+    expect(Result.DONE, Kind.WORK, "old 7");
+    await()
+        .atMost(LIMIT)
+        .until(() ->
+            expect(Result.DONE, Kind.WORK, "old 7").isEmpty()
+                && status().contains("lifeboat do switch fencing on"));
+    assertThat(status()).contains("Worker old: working, token 7", "Ledger, without fencing");
+    assertThat(expect(Result.DONE, Kind.STATUS_AS_JSON, "")).contains("staleWritesAccepted");
+
+    expect(Result.DONE, Kind.STEP, "switch fencing on");
+    assertThat(expect(Result.REFUSED, Kind.WORK, "old 7")).contains("older than 9");
+    assertThat(expect(Result.REFUSED, Kind.WORK, "old seven")).contains("whole number");
+    assertThat(expect(Result.REFUSED, Kind.STEP, "start-workers")).contains("own program");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.etcd.EtcdTerminal;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
@@ -99,7 +100,7 @@ class LiveCommandsTest {
     try (Cluster cluster = new EmbeddedCluster(ClusterConfig.defaults(1).withSize(1));
         ConsoleStore store = ConsoleStore.of(cluster);
         var _ =
-            new TerminalService(cluster, store, () -> Restriction.NONE)
+            new TerminalService(cluster, store, (ClientPort) cluster, () -> Restriction.NONE)
                 .listen(home.resolve("lifeboat"))) {
       cluster.start().toCompletableFuture().join();
       return EtcdTerminal.runShell(script, home, Duration.ofMinutes(2)).output().lines().toList();

@@ -62,7 +62,7 @@ public final class EtcdEngine implements ExternalEngine {
                 case SCAN_BEFORE_START, SCRUBBING, AUTO_REPAIR -> Explanation.ETCD_OWN_FILES;
                 case SCHEDULED_BACKUP -> Explanation.ETCD_OWN_BACKUPS;
                 case PRE_VOTE -> Explanation.ETCD_PRE_VOTE_FLAG;
-                case QUORUM_READS -> null;
+                case QUORUM_READS, FENCING -> null;
               };
           default -> Faults.findMissing(command, EtcdEngine::whyMissing).orElse(null);
         });

@@ -55,7 +55,8 @@ public final class PaxosEngine implements EmbeddedEngine {
                     case CONFIGURATION_GUARD, CANDIDATE_GUARD -> Explanation.PAXOS_FIXED_MEMBERS;
                     case RECORD_GUARD -> Explanation.PAXOS_NO_JOURNAL;
                     case PRE_VOTE -> Explanation.PAXOS_ALWAYS_ASKS;
-                    case SCAN_BEFORE_START,
+                    case FENCING,
+                        SCAN_BEFORE_START,
                         SCRUBBING,
                         AUTO_REPAIR,
                         SCHEDULED_BACKUP,

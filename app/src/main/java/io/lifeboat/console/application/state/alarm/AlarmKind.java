@@ -1,4 +1,5 @@
 package io.lifeboat.console.application.state.alarm;
+import io.lifeboat.console.application.state.alarm.AlarmMsg;
 
 import static io.lifeboat.console.application.state.alarm.AlarmDisplay.DEGRADATION;
 import static io.lifeboat.console.application.state.alarm.AlarmDisplay.DETECTION;
@@ -13,6 +14,7 @@ import static io.lifeboat.console.application.state.alarm.AlarmPriority.HIGH;
 import static io.lifeboat.console.application.state.alarm.AlarmPriority.LOW;
 import static io.lifeboat.console.application.state.alarm.AlarmPriority.MEDIUM;
 import static io.lifeboat.console.application.state.alarm.AlarmTrait.ABOUT_CLIENTS;
+import static io.lifeboat.console.application.state.alarm.AlarmTrait.ABOUT_WORKERS;
 import static io.lifeboat.console.application.state.alarm.AlarmTrait.ALERT;
 import static io.lifeboat.console.application.state.alarm.AlarmTrait.DAMAGE;
 import static io.lifeboat.console.application.state.alarm.AlarmTrait.DETAILED_TITLE;
@@ -47,6 +49,7 @@ public enum AlarmKind {
   REPLICA_DIFFERS(CRITICAL, DETECTION, 0, 0, 0, PER_NODE, DAMAGE),
   CANNOT_TELL(CRITICAL, DETECTION, 0, 0, 0, DAMAGE),
   STORE_CORRUPT(CRITICAL, DETECTION, 0, 0, 1_000, DETAILED_TITLE, REFUSES_WRITES),
+  STALE_WRITES(CRITICAL, OVERVIEW, 0, 0, 0, ABOUT_WORKERS),
   EMERGENCY(CRITICAL, DEGRADATION, 5_000, 0, 1_000, SYMPTOM),
   INSUFFICIENT_MEMBERS(CRITICAL, OVERVIEW, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
   MEMBER_WITHOUT_LEADER(CRITICAL, LINKS, 5_000, 0, 2_000, DETAILED_TITLE, ALERT),
@@ -66,6 +69,8 @@ public enum AlarmKind {
 
   CORRUPTION_FOUND(HIGH, DETECTION, 0, 0, 0, PER_NODE, DETAILED_TITLE, DAMAGE),
   QUARANTINED(HIGH, DETECTION, 0, 0, 0, PER_NODE, DETAILED_TITLE, DAMAGE),
+  NO_ACTIVE_WORKER(HIGH, OVERVIEW, 1_000, 0, 1_000, ABOUT_WORKERS),
+  TOKENS_SET_BACK(HIGH, OVERVIEW, 0, 0, 0, ABOUT_WORKERS),
   LEADER_FLAPPING(MEDIUM, TIMELINE, 0, 0, 0, SYMPTOM),
   REPLICA_LAGGING(MEDIUM, LOGS, 2_000, 0, 1_000, PER_NODE, SYMPTOM),
   STORE_NEARLY_FULL(MEDIUM, DETECTION, 0, 0, 1_000),
@@ -187,6 +192,10 @@ public enum AlarmKind {
   /** Whether it says what clients get, and not why. */
   public boolean isAboutClients() {
     return has(ABOUT_CLIENTS);
+  }
+
+  public boolean isAboutWorkers() {
+    return has(ABOUT_WORKERS);
   }
 
   /** Whether it leaves the cause of a fault open. A trainee on call gets these alarms. */

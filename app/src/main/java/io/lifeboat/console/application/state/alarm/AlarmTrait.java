@@ -8,6 +8,8 @@ enum AlarmTrait {
   DETAILED_TITLE,
   /** It says what clients get, and not why. */
   ABOUT_CLIENTS,
+  /** It is about the program that depends on the cluster. */
+  ABOUT_WORKERS,
   /** It leaves the cause open, as the alarms about clients do. */
   SYMPTOM,
   /** The makers of an external engine define it, on its members' own metrics. */

@@ -19,7 +19,8 @@ import java.util.List;
  * @param leaders oldest first; a time without a leader has none
  * @param marks failovers first, then the newest
  */
-public record LastMinute(ServiceHistory service, List<Leader> leaders, List<ServiceMark> marks) {
+public record LastMinute(
+    ServiceHistory service, List<Leader> leaders, List<ServiceMark> marks, WorkRows work) {
   private static final long MINUTE_MICROS = 60_000_000;
   private static final int MAX_MARKS = 4;
 
@@ -45,7 +46,8 @@ public record LastMinute(ServiceHistory service, List<Leader> leaders, List<Serv
     return new LastMinute(
         history.withMarks(List.of()),
         leaders(state, history),
-        marks.stream().limit(MAX_MARKS).toList());
+        marks.stream().limit(MAX_MARKS).toList(),
+        WorkRows.of(state, history.fromMicros(), history.toMicros()));
   }
 
   private static boolean isSideEffect(ServiceMark mark, List<ServiceMark> all, ConsoleState state) {

@@ -24,6 +24,7 @@ import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.narration.FaultKindNames;
 import io.lifeboat.console.application.state.narration.SiteFormatter;
 import io.lifeboat.console.application.state.narration.Wording;
+import io.lifeboat.console.application.state.narration.WorkerFormatter;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.text.DetectionMsg;
 import io.lifeboat.console.application.text.FactsMsg;
@@ -169,6 +170,7 @@ public record Headline(
         .map(now::withReason)
         .orElse(now)
         .withSiteNews(state)
+        .withWorkerNews(state)
         .withClients(state);
   }
 
@@ -187,6 +189,14 @@ public record Headline(
                 news,
                 clients,
                 reason))
+        .orElse(this);
+  }
+
+  /** A healthy cluster must not hide that the program on top of it is in trouble. */
+  private Headline withWorkerNews(ConsoleState state) {
+    return WorkerFormatter.problem(state)
+        .filter(_ -> suspect == null && reason == null && state.service().leaderReady())
+        .map(news -> new Headline(news, state.nowMicros(), true, null, null, clients, null))
         .orElse(this);
   }
 

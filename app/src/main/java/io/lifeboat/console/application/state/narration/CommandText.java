@@ -19,6 +19,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.RetryMode;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchName;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -133,6 +134,7 @@ public record CommandText(Text name, Text request) {
       default ->
           switch (value) {
             case NodeId node -> Wording.of(node);
+            case WorkerTarget worker -> WorkerFormatter.of(worker);
             case LinkEffect effect -> LinkFormatter.of(effect);
             case MessageKind kind -> Wording.of(kind);
             case MessageAction action -> KindNames.verb(action);

@@ -241,7 +241,7 @@ final class FaultEvents {
               SCAN_BEFORE_START,
               SCRUBBING ->
               on;
-          case AUTO_REPAIR, SCHEDULED_BACKUP -> true;
+          case AUTO_REPAIR, SCHEDULED_BACKUP, FENCING -> true;
         };
     return EventText.of(
             Category.COMMAND,

@@ -77,6 +77,7 @@ public final class Narrator {
       case Fact.Level _,
           Fact.SystemChanged _,
           Fact.LeaderPlaced _,
+          Fact.LeaseWritten _,
           Fact.ElectionTimer _,
           Fact.OutputSampled _,
           Fact.SnapshotsChecked _,
@@ -177,6 +178,10 @@ public final class Narrator {
       case Fact.PolicyRecovered f -> DegradationEvents.policyRecovered(context, f.policy());
       case Fact.ToleranceChanged f -> DegradationEvents.toleranceChanged(context, f.level());
       case Fact.WorkloadChanged f -> ClientEvents.workload(context, f.settings());
+      case Fact.LeaseTimesSet f -> WorkerEvents.timesSet(context, f.times());
+      case Fact.WorkerChanged f -> WorkerEvents.changed(context, f.worker());
+      case Fact.LedgerWritten f -> WorkerEvents.written(context, f);
+      case Fact.WorkersRemoved _ -> WorkerEvents.removed(context);
       case Fact.KeyChanged f -> ClientEvents.keyChanged(f);
       case Fact.OperationsNotKnown f -> ClientEvents.outcomeUnknown(context, f);
       case Fact.FirstWriteAcknowledged f -> ElectionEvents.firstWrite(context, f);

@@ -46,6 +46,12 @@ record FactRouter(StateBuilder builder) {
           Fact.KeysDeleted _,
           Fact.KeysOverwritten _,
           Fact.KeyChanged _ -> {}
+      case Fact.LedgerWritten _,
+          Fact.LeaseWritten _,
+          Fact.WorkerChanged _,
+          Fact.LeaseTimesSet _,
+          Fact.WorkersRemoved _ ->
+          builder.work = builder.work.next(record);
       case Fact.QuotaUsed f -> builder.quota = builder.quota.with(f);
       case Fact.StoreMeasured f -> builder.quota = builder.quota.with(f, builder.at);
       case Fact.WritesCounted f -> builder.client = builder.client.with(f);

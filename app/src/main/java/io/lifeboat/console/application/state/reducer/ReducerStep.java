@@ -148,6 +148,8 @@ final class ReducerStep {
   /** Frequent facts affect neither leadership nor links nor outages by themselves. */
   private static boolean isStructural(Fact fact) {
     return !(fact instanceof Fact.Level
+        || fact instanceof Fact.LedgerWritten
+        || fact instanceof Fact.LeaseWritten
         || fact instanceof Fact.OperationHistory
         || fact instanceof Fact.OperationsJudged
         || fact instanceof Fact.ElectionTimer

@@ -25,6 +25,7 @@ import io.lifeboat.console.application.state.RunHistory;
 import io.lifeboat.console.application.state.RunInfo;
 import io.lifeboat.console.application.state.SafetyState;
 import io.lifeboat.console.application.state.ServiceState;
+import io.lifeboat.console.application.state.WorkState;
 import io.lifeboat.console.application.state.alarm.AlarmEngine;
 import io.lifeboat.console.application.state.narration.NarrationHistory;
 import io.lifeboat.console.application.state.timeline.TimelineMark;
@@ -57,6 +58,7 @@ final class StateBuilder {
   SafetyState safety;
   DetectionState detection;
   DegradationState degradation;
+  WorkState work;
   Chronicle<ClusterEvent> events;
   List<Failover> failovers;
   Chronicle<LoggedCommand> commands;
@@ -94,6 +96,7 @@ final class StateBuilder {
     safety = state.safety();
     detection = state.detection();
     degradation = state.degradation();
+    work = state.work();
     events = state.record().events();
     failovers = state.record().failovers();
     commands = state.record().commands();
@@ -140,6 +143,7 @@ final class StateBuilder {
             safety,
             detection,
             degradation,
+            work,
             alarms.view(),
             new RunHistory(events, failovers, commands));
     return new ConsoleReducer(

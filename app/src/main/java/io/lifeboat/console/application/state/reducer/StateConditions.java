@@ -20,7 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The alarms whose conditions can be read from one state: those of disks, store and keys. */
+/**
+ * The alarms whose conditions can be read from one state: those of disks, store, keys and workers.
+ */
 final class StateConditions {
   private final List<Condition> found = new ArrayList<>();
 
@@ -32,6 +34,9 @@ final class StateConditions {
     all.addIf(AlarmKind.STORE_NEARLY_FULL, state.quota().isNearlyFull());
     all.addIf(AlarmKind.STORE_FULL, state.quota().isFull());
     all.addIf(AlarmKind.NO_SPACE, deployment.external().isOutOfSpace());
+    all.addIf(AlarmKind.STALE_WRITES, state.work().acceptsStaleWrites(state.nowMicros()));
+    all.addIf(AlarmKind.NO_ACTIVE_WORKER, state.work().isIdle());
+    all.addIf(AlarmKind.TOKENS_SET_BACK, state.work().workers().areTokensSetBack());
     all.addForEach(AlarmKind.SLOW_DISK, deployment.slowDisks());
     state
         .fullDisks()

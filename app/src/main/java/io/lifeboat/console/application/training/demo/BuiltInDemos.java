@@ -14,6 +14,7 @@ public final class BuiltInDemos {
           "step-by-step",
           "a-network-breaks",
           "two-sites-are-not-enough",
+          "two-workers",
           "doing-less-on-purpose",
           "retry-storm",
           "paxos");

@@ -213,6 +213,12 @@ public record Demo(
     COPING,
     /** No fault has acted on a link for so long that every request has felt its end. */
     LINKS_CLEAR,
+    /** Exactly one worker believes that it is active, and works. */
+    ONE_WORKER,
+    /** A worker has taken the lease from one that still believes that it holds it. */
+    TAKEOVER,
+    /** The ledger is getting stale writes, whether it accepts them or not. */
+    LATE_WRITE,
     NORMAL
   }
 }

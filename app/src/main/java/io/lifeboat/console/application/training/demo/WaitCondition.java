@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.training.demo;
 
+import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RepairPhase;
@@ -72,6 +73,11 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
               .faultsWithin(state.nowMicros() - RecentService.WINDOW_MICROS, Long.MAX_VALUE)
               .stream()
               .noneMatch(fault -> LINK_FAULTS.contains(fault.kind()));
+      case ONE_WORKER ->
+          state.work().workers().working().size() == 1 && state.work().superseded().isEmpty();
+      case TAKEOVER -> state.work().superseded().isPresent();
+      case LATE_WRITE ->
+          state.work().recentWrites(state.nowMicros()).anyMatch(Fact.LedgerWritten::stale);
       case NORMAL -> isNormal(state);
     };
   }

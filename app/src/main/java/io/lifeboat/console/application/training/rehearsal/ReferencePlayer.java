@@ -64,7 +64,8 @@ public final class ReferencePlayer implements ReferenceSource, AutoCloseable {
   }
 
   /**
-   * Starts the good play. Empty for an external engine, and for a drill without a cure.
+   * Starts the good play. Empty for an external engine or the trainee's own program, and for a
+   * drill without a cure.
    *
    * @param thread runs all work in order, on one thread
    */
@@ -72,7 +73,7 @@ public final class ReferencePlayer implements ReferenceSource, AutoCloseable {
       Drill drill, long seed, Function<ClusterConfig, Cluster> clusters, Executor thread) {
     Optional<ClusterConfig> config =
         DrillCluster.config(drill, seed)
-            .filter(_ -> !drill.needsTerminal())
+            .filter(_ -> !drill.needsTerminal() && !drill.waitsForProgram())
             .map(real -> real.withHosting(Hosting.THREADS).withTime(TimeMode.SIMULATED));
     Optional<ReferencePlayer> player =
         config

@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.dock.clients;
 
+import com.google.common.collect.Streams;
 import io.lifeboat.console.application.state.clients.LastMinute;
 import io.lifeboat.console.application.state.clients.ServiceHistory;
 import io.lifeboat.console.application.state.clients.ServiceMark;
@@ -23,7 +24,10 @@ import javafx.scene.text.Font;
 import javafx.scene.text.TextAlignment;
 import org.jspecify.annotations.Nullable;
 
-/** Two rows for the last minute, who led and what clients got, below the words of a few marks. */
+/**
+ * Who led in the last minute, what any workers did, and what clients got, below the words of a few
+ * marks.
+ */
 final class LastMinuteChart extends ChartCanvas {
   private static final double GAP = 4;
 
@@ -32,6 +36,7 @@ final class LastMinuteChart extends ChartCanvas {
 
   private @Nullable LastMinute shown;
   private @Nullable ServicePlot plot;
+  private @Nullable WorkPlot workPlot;
 
   LastMinuteChart(I18n i18n, Appearance appearance) {
     super("clients-chart", i18n, appearance);
@@ -48,24 +53,25 @@ final class LastMinuteChart extends ChartCanvas {
   @Override
   String describeAt(double x, double y) {
     ServicePlot drawn = plot;
-    if (shown == null || drawn == null) {
+    if (shown == null || drawn == null || workPlot == null) {
       return "";
     }
     Stream<String> marks =
         shown.marks().stream()
             .filter(mark -> Math.abs(drawn.x(mark.atMicros()) - x) <= 2 * GAP)
             .map(mark -> i18n.text(mark.label()));
-    return Stream.concat(Stream.of(drawn.describeAt(x, y)), marks)
+    return Streams.concat(Stream.of(drawn.describeAt(x, y)), workPlot.describeAt(x), marks)
         .filter(line -> !line.isEmpty())
         .collect(Collectors.joining("\n"));
   }
 
-  private String describeAll(LastMinute minute, ServicePlot drawn) {
+  private String describeAll(LastMinute minute, ServicePlot drawn, WorkPlot work) {
     List<String> lines = new ArrayList<>(List.of(drawn.describeAll()));
     for (LastMinute.Leader leader : minute.leaders()) {
       double seconds = (leader.toMicros() - leader.fromMicros()) / 1e6;
       lines.add(i18n.text(ClientsMsg.LED_FOR, leader.node(), seconds));
     }
+    work.describe(_ -> true).forEach(lines::add);
     minute.marks().stream()
         .sorted(Comparator.comparingLong(ServiceMark::atMicros))
         .forEach(mark -> lines.add(i18n.text(mark.label())));
@@ -81,7 +87,7 @@ final class LastMinuteChart extends ChartCanvas {
     Font font = Fonts.of(0.92 * Themes.textPx(appearance.textScale()));
     Palette palette = appearance.theme().palette();
     double row = ServicePlot.rowHeight(font);
-    double left = Math.rint(4.6 * font.getSize());
+    double left = Math.rint((minute.work().rows().isEmpty() ? 4.6 : 5.8) * font.getSize());
     ServiceHistory history = minute.service();
     long span = history.toMicros() - history.fromMicros();
     ServicePlot next =
@@ -94,24 +100,41 @@ final class LastMinuteChart extends ChartCanvas {
             palette,
             font);
     plot = next;
-    setAccessibleText(describeAll(minute, next));
-    int wordRows = height >= 5.6 * row ? 2 : height >= 4.2 * row ? 1 : 0;
+    WorkPlot work = new WorkPlot(minute.work(), next, i18n, palette, font);
+    workPlot = work;
+    setAccessibleText(describeAll(minute, next, work));
+
+    int workRows = work.rowCount();
+    double spare = height / row - workRows;
+    int wordRows = spare >= 5.6 ? 2 : spare >= 4.2 ? 1 : 0;
     double top = wordRows * row + 1;
     double bottom = height - row - ServicePlot.FOOT;
-    double between = top + Math.min(Math.rint(1.5 * row), Math.rint((bottom - top - GAP) / 2));
-    if (width < 3 * left || between - top < font.getSize()) {
+    // Where the rows are too low for their words, the clients' row gives way to the workers'.
+    int rows = 2 + workRows;
+    boolean hasClients = workRows == 0 || (bottom - top - GAP) / rows >= font.getSize();
+    double room = hasClients ? (bottom - top - GAP) / rows : (height - row - top) / (rows - 1);
+    double lane = Math.min(Math.rint(1.5 * row), Math.floor(room));
+    if (width < 3 * left || lane < font.getSize()) {
       return;
     }
-    drawLeaders(g, minute, next, new BoundingBox(left, top, width - left, between - top), font);
-    next.drawShares(g, between + GAP, bottom);
+    double clientsTop = top + (1 + workRows) * lane + GAP;
+    drawLeaders(g, minute, next, new BoundingBox(left, top, width - left, lane), font);
+    if (workRows > 0) {
+      work.draw(g, top + lane + GAP / 2, lane, left);
+    }
+    if (hasClients) {
+      next.drawShares(g, clientsTop, bottom);
+    }
     Canvases.setTextStyle(g, font, palette.muted(), TextAlignment.LEFT, VPos.CENTER);
-    g.fillText(i18n.text(ClientsMsg.ROW_LEADER), 0, (top + between) / 2);
-    g.fillText(i18n.text(ClientsMsg.ROW_CLIENTS), 0, (between + GAP + bottom) / 2);
+    g.fillText(i18n.text(ClientsMsg.ROW_LEADER), 0, top + lane / 2);
+    g.fillText(hasClients ? i18n.text(ClientsMsg.ROW_CLIENTS) : "", 0, (clientsTop + bottom) / 2);
     double times = height - row / 2;
     g.fillText(i18n.text(ClientsMsg.AGO, span / 1_000_000), left, times);
     g.setTextAlign(TextAlignment.RIGHT);
     g.fillText(i18n.text(ClientsMsg.NOW), width, times);
-    next.drawLegend(g, 2 * left, width - left, times);
+    if (hasClients) {
+      next.drawLegend(g, 2 * left, width - left, times);
+    }
     g.setTextAlign(TextAlignment.LEFT);
     drawMarks(g, minute, next, new BoundingBox(0, 0, width, top), bottom);
   }

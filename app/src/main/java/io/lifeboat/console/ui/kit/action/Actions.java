@@ -37,6 +37,7 @@ import io.lifeboat.cluster.command.SwitchCommand.ChooseLevel;
 import io.lifeboat.cluster.command.SwitchCommand.ForceSwitch;
 import io.lifeboat.cluster.command.SwitchCommand.SetSwitch;
 import io.lifeboat.cluster.command.SwitchCommand.SetTolerance;
+import io.lifeboat.cluster.fact.WorkersState;
 import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FileDamage;
@@ -48,6 +49,7 @@ import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.console.application.command.ClientPlacement;
 import io.lifeboat.console.application.command.CommandService;
 import io.lifeboat.console.application.command.DataLoss;
@@ -184,17 +186,20 @@ public final class Actions {
         .ifPresent(node -> all.add(item("add", new AddNode(node))));
     for (CommandType kind : CommandType.all()) {
       Description description = kind.description();
-      if (description.family() != null && description.targets() == Targets.CLUSTER) {
+      if (description.family() != null
+          && description.family() != Description.Family.WORKERS
+          && description.targets() == Targets.CLUSTER) {
         all.add(item(kind.word(), kind.createUsual(durationMs)));
       }
     }
     all.addAll(forSites(durationMs));
+    all.addAll(forWorkers(durationMs));
     all.add(item("compare", new CompareReplicas()));
     all.add(item("back-up", new BackUp()));
     all.add(restoreLatest());
     all.add(item("delete-old-load", new OperatorCommand.DeleteOldLoad()));
     all.add(item("renew-certificates", new OperatorCommand.RenewCertificates()));
-    for (SwitchName name : SwitchName.values()) {
+    for (SwitchName name : SwitchName.ofCluster()) {
       boolean on = latest.get().switchesOn().contains(name);
       all.add(item(kebabCase(name), new SetSwitch(name, !on)));
     }
@@ -411,5 +416,33 @@ public final class Actions {
   private boolean isFaultOf(Site site, InjectedFault fault) {
     return (fault.kind() == FaultKind.SITE_LOST || fault.kind() == FaultKind.SITE_CUT)
         && !latest.get().system().nodesIn(site, fault.targets()).isEmpty();
+  }
+
+  /** Without workers, only their start is listed. */
+  private List<ActionItem> forWorkers(long durationMs) {
+    ConsoleState state = latest.get();
+    WorkersState workers = state.work().workers();
+    if (workers.isEmpty()) {
+      return List.of(item("start-workers", CommandKind.START_WORKERS.createUsual(0)));
+    }
+    List<ActionItem> all = new ArrayList<>();
+    all.add(item("fencing", new SetSwitch(SwitchName.FENCING, !state.isFencing())));
+    if (workers.isOwnProgram()) {
+      all.add(item("confirm-program", new OperatorCommand.ConfirmProgram()));
+    } else {
+      WorkerTarget.NAMED.forEach(worker -> all.addAll(forWorker(worker, durationMs)));
+      all.add(item("raise-token", new OperatorCommand.RaiseToken()));
+    }
+    all.add(item("remove-workers", new OperatorCommand.RemoveWorkers()));
+    return all;
+  }
+
+  public List<ActionItem> forWorker(WorkerTarget worker, long durationMs) {
+    String end = "-worker-" + kebabCase(worker);
+    return List.of(
+        item("freeze" + end, new NemesisCommand.FreezeWorker(worker, durationMs)),
+        item("cut" + end, new NemesisCommand.CutWorker(worker, durationMs)),
+        item("kill" + end, new NemesisCommand.KillWorker(worker, durationMs)),
+        item("start" + end, new OperatorCommand.StartWorker(worker)));
   }
 }

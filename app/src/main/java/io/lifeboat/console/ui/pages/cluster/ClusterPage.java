@@ -9,6 +9,7 @@ import io.lifeboat.console.ui.kit.control.ActionButton;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
 import io.lifeboat.console.ui.kit.control.Labels;
+import io.lifeboat.console.ui.kit.control.Lazy;
 import io.lifeboat.console.ui.kit.control.LockNotice;
 import io.lifeboat.console.ui.kit.i18n.FrameMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
@@ -17,6 +18,7 @@ import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.kit.keys.ShellCommand;
 import io.lifeboat.console.ui.kit.panel.Page;
 import io.lifeboat.console.ui.kit.panel.Panel;
+import io.lifeboat.console.ui.pages.cluster.workers.WorkersView;
 import io.lifeboat.console.ui.side.faults.FaultChips;
 import io.lifeboat.console.ui.side.faults.FaultStrip;
 import java.util.function.BooleanSupplier;
@@ -51,6 +53,7 @@ public final class ClusterPage extends BorderPane {
   private final ClockControls clock;
   private final ActionButton write;
   private final WriteCard writeCard;
+  private final Lazy<WorkersView> workers;
   private final HBox upperRow;
   private final HBox lowerRow;
   private final VBox below;
@@ -98,6 +101,7 @@ public final class ClusterPage extends BorderPane {
     // It would only repeat the notice, and cover its button.
     preview.opacityProperty().bind(lock.visibleProperty().map(isLocked -> isLocked ? 0 : 1));
     writeCard = new WriteCard(i18n);
+    workers = new Lazy<>(() -> new WorkersView(context));
     setMargin(writeCard, new Insets(GAP, 0, 0, GAP));
     setLeft(writeCard);
     setCenter(picture);
@@ -170,6 +174,12 @@ public final class ClusterPage extends BorderPane {
 
   public void show(ConsoleState state) {
     picture.show(state);
+    if (state.work().workers().isEmpty()) {
+      setRight(null);
+    } else {
+      setRight(workers.get());
+      workers.get().show(state);
+    }
     writeCard.show(state.clock().writeAt(state.nowMicros()).orElse(null));
     if (!below.isVisible()) {
       return;

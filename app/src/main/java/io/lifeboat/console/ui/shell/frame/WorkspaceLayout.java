@@ -30,6 +30,7 @@ public final class WorkspaceLayout {
   private final Set<String> pagesWithDock;
   private boolean presenting;
   private boolean isDockCompact;
+  private boolean hasWorkers;
 
   /**
    * Arranges the parts.
@@ -71,7 +72,9 @@ public final class WorkspaceLayout {
 
   private double pageHeight(double height, double textScale) {
     if (isDockCompact) {
-      return Math.max(0.5, 1 - Math.clamp(height * 0.21, 150, 190) * textScale / height);
+      double rows =
+          hasWorkers ? Math.clamp(height * 0.3, 180, 280) : Math.clamp(height * 0.21, 150, 190);
+      return Math.max(0.5, 1 - rows * textScale / height);
     }
     // In a low window, the timeline gets what the ring can spare, until five lanes are readable.
     double dock =
@@ -104,10 +107,14 @@ public final class WorkspaceLayout {
     arrange();
   }
 
-  /** Gives the dock only the height of two rows, unless the user has chosen another one. */
-  public void setDockCompact(boolean on) {
-    if (isDockCompact != on) {
+  /**
+   * Gives the dock only the height of the rows of Last minute, unless the user has chosen another
+   * one.
+   */
+  public void setDockCompact(boolean on, boolean withWorkers) {
+    if (isDockCompact != on || hasWorkers != withWorkers) {
       isDockCompact = on;
+      hasWorkers = withWorkers;
       withDock.placeAgain();
     }
   }

@@ -141,6 +141,7 @@ record StatusModel(
     return (lacksNodes && Reserve.marginOf(state) == 0)
             || !state.fullDisks().isEmpty()
             || state.safety().hasViolation()
+            || state.alarms().standing().anyMatch(line -> line.key().kind().isAboutWorkers())
         ? new StateLabel(Tone.RISK, FrameMsg.STATE_AT_RISK)
         : new StateLabel(Tone.NORMAL, FrameMsg.STATE_UP);
   }

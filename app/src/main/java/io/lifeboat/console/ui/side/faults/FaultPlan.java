@@ -8,6 +8,7 @@ import io.lifeboat.cluster.command.Parameter;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkShapes;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.console.application.command.NumberInput;
 import io.lifeboat.console.application.command.RoleTargets.Targets;
 import io.lifeboat.console.application.state.ConsoleState;
@@ -66,6 +67,7 @@ record FaultPlan(List<Command> commands, @Nullable Text problem) {
     }
     return switch (form.type().targets()) {
       case CLUSTER, SITE -> of(form, arguments);
+      case WORKER -> of(form, arguments.with(Arguments.WORKER, WorkerTarget.ACTIVE));
       case NODE, NODES -> forNodes(form, state, arguments.with("with", newNode));
       case NEW_NODE -> of(form, arguments.with(Arguments.NODE, newNode));
       case GROUPS ->

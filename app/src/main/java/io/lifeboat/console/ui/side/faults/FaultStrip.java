@@ -1,9 +1,13 @@
 package io.lifeboat.console.ui.side.faults;
+import io.lifeboat.console.application.state.ConsoleState;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
+import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.Site;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.console.application.text.SiteMsg;
+import io.lifeboat.console.application.text.WorkerMsg;
 import io.lifeboat.console.ui.kit.action.ActionItem;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.context.ViewContext;
@@ -28,11 +32,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The buttons that break things. Pointing at one previews its effect on the picture. */
 public final class FaultStrip extends HBox {
+  private static final long SUCCESSOR_MS = 2_000;
+
   private final Display display;
   private final Actions actions;
   private final I18n i18n;
   private final Map<QuickFault, ActionButton> buttons = new EnumMap<>(QuickFault.class);
   private final ActionButton site;
+  private final ActionButton worker;
   private final ContextMenu siteMenu = new ContextMenu();
   private final ActionButton custom;
   private final Label preview = Labels.plain("cut-words");
@@ -59,6 +66,9 @@ public final class FaultStrip extends HBox {
     site = new ActionButton("quick-site", this::openSiteMenu);
     Labels.setShown(site, false);
     getChildren().add(1, site);
+    worker = new ActionButton("quick-worker", () -> actions.submit(freezeWorker().command()));
+    Labels.setShown(worker, false);
+    getChildren().addFirst(worker);
     siteMenu.setOnHidden(_ -> display.previewedProperty().set(null));
     custom = new ActionButton("quick-custom", openForm);
     getChildren().add(custom);
@@ -85,6 +95,24 @@ public final class FaultStrip extends HBox {
       siteMenu.getItems().add(faults);
     }
     siteMenu.show(site, Side.TOP, 0, 0);
+  }
+
+  /**
+   * Unless the user has chosen a duration, the pause lasts until the standby has worked a while.
+   */
+  private ActionItem freezeWorker() {
+    ConsoleState state = display.latest();
+    LeaseTimes times =
+        Objects.requireNonNullElse(state.work().workers().times(), LeaseTimes.DEFAULT);
+    // A shorter lease counts only from the next renewal on.
+    long leftMs = (state.work().lanes().leaseEndMicros() - state.nowMicros()) / 1_000;
+    long chosenMs = display.faultDurationMsProperty().get();
+    long pauseMs =
+        chosenMs > 0
+            ? chosenMs
+            : Math.max(times.leaseMs(), leftMs) + 2 * times.retryMs() + SUCCESSOR_MS;
+    return actions.item(
+        "quick-worker", new NemesisCommand.FreezeWorker(WorkerTarget.ACTIVE, pauseMs));
   }
 
   private MenuItem previewing(ActionItem item) {
@@ -122,10 +150,18 @@ public final class FaultStrip extends HBox {
 
   public void show() {
     preview.setVisible(previewed != null);
-    // The strip has no room for both, and the form offers slow links too.
+    // The strip has no room for all, and the form offers the faults of links too.
     boolean hasSites = display.latest().system().hasSites();
+    boolean hasWorkers = display.latest().work().workers().times() != null;
     Labels.setShown(site, hasSites);
-    Labels.setShown(Objects.requireNonNull(buttons.get(QuickFault.SLOW_LINK)), !hasSites);
+    Labels.setShown(worker, hasWorkers);
+    Labels.setShown(
+        Objects.requireNonNull(buttons.get(QuickFault.SLOW_LINK)), !hasSites && !hasWorkers);
+    Labels.setShown(
+        Objects.requireNonNull(buttons.get(QuickFault.SPLIT_NETWORK)), !hasSites || !hasWorkers);
+    if (hasWorkers) {
+      worker.show(i18n, WorkerMsg.FREEZE_ACTIVE, freezeWorker());
+    }
     site.show(i18n, SiteMsg.LOSE_A_SITE, SiteMsg.LOSE_A_SITE_MEANS, true);
     buttons.forEach((fault, button) -> {
       Optional<ActionItem> item = item(fault);

@@ -16,6 +16,7 @@ import io.lifeboat.cluster.model.FaultKind;
 import io.lifeboat.cluster.model.FaultPhase;
 import io.lifeboat.cluster.model.HistoryOrigin;
 import io.lifeboat.cluster.model.InFlightMessage;
+import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.LinkDisturbance;
 import io.lifeboat.cluster.model.LinkEffect;
@@ -34,6 +35,7 @@ import io.lifeboat.cluster.model.StoreAlarmKind;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.TroubleSign;
+import io.lifeboat.cluster.model.Worker;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.History;
@@ -272,6 +274,27 @@ class NarrativeTest {
     }
     // The picture shows these, so they have no sentence.
     facts.add(new Fact.SystemChanged(SystemDescription.NONE)).add(new Fact.LeaderPlaced());
+    Stream.of(
+            new Fact.LeaseTimesSet(LeaseTimes.DEFAULT),
+            new Fact.WorkerChanged(Worker.running("A", 0)),
+            new Fact.WorkerChanged(Worker.running("B", 0)),
+            new Fact.LeaseWritten("A", 1, 6_000),
+            new Fact.WorkerChanged(Worker.running("A", 1)),
+            new Fact.WorkerChanged(new Worker("A", 1, Worker.Status.FROZEN, false)),
+            new Fact.WorkerChanged(Worker.running("B", 2)),
+            new Fact.WorkerChanged(Worker.running("A", 1)),
+            new Fact.LedgerWritten("A", 1, true, true),
+            new Fact.LedgerWritten("A", 1, true, true),
+            new Fact.LedgerWritten("A", 1, true, false),
+            new Fact.WorkerChanged(Worker.running("A", 0)),
+            new Fact.WorkerChanged(new Worker("B", 2, Worker.Status.RUNNING, true)),
+            new Fact.WorkerChanged(new Worker("B", 0, Worker.Status.KILLED, true)),
+            new Fact.WorkerChanged(Worker.running("A", 2)),
+            new Fact.WorkersRemoved(),
+            new Fact.WorkerChanged(Worker.running("cron-1", 4_711)),
+            new Fact.WorkerChanged(Worker.running("cron-1", 0)),
+            new Fact.WorkersRemoved())
+        .forEach(facts::add);
     InFlightMessage vote =
         new InFlightMessage(
             7, N1, N2, MessageKind.VOTE, false, 3L, 120, 5_000, null, List.of("f2"));

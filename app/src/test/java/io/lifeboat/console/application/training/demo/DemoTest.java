@@ -42,7 +42,7 @@ class DemoTest {
   void shippedDemosMatchDeclaredDuration() {
     List<Integer> minutes =
         BuiltInDemos.NAMES.stream().map(BuiltInDemos::load).map(Demo::minutes).toList();
-    assertThat(minutes).containsExactly(5, 3, 4, 4, 3, 3, 3, 5);
+    assertThat(minutes).containsExactly(5, 3, 4, 4, 3, 2, 3, 3, 5);
     for (String name : BuiltInDemos.NAMES) {
       Demo demo = BuiltInDemos.load(name);
       long restMs = demo.parts().stream().mapToLong(Demo.Part::restMs).sum();

@@ -6,6 +6,7 @@ import static io.lifeboat.cluster.model.SwitchPosition.FORCED_ON;
 
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.CommandKind;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
@@ -18,6 +19,7 @@ import io.lifeboat.cluster.model.Site;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.model.SwitchPosition;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.cluster.model.WorkloadSettings;
 import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.training.drill.file.Drill;
@@ -39,6 +41,7 @@ record Detour(Command command, @Nullable Command undo) {
     NodeId node = NodeId.of(random.nextInt(1, drill.initialCluster().nodes() + 1));
     List<Detour> all = new ArrayList<>(onMembers(node));
     all.addAll(onSettings(drill, random));
+    all.addAll(onWorkers(random));
     List<String> keys = drill.preparedKeys();
     String key = keys.isEmpty() ? "note" : anyOf(keys, random);
     Stream.of(
@@ -66,6 +69,9 @@ record Detour(Command command, @Nullable Command undo) {
 
   /** Switches, levels and the load do harm without a trace in the end, so half are of those. */
   static Detour draw(Drill drill, SplittableRandom random) {
+    if (drill.text().contains("start-workers") && random.nextBoolean()) {
+      return anyOf(onWorkers(random), random);
+    }
     return anyOf(random.nextBoolean() ? choices(drill, random) : onSettings(drill, random), random);
   }
 
@@ -86,6 +92,27 @@ record Detour(Command command, @Nullable Command undo) {
         new Detour(new OperatorCommand.ReplaceNode(node, spare), null),
         new Detour(new OperatorCommand.RebuildNode(node), null),
         new Detour(new OperatorCommand.RecoverQuorum(node), null));
+  }
+
+  private static List<Detour> onWorkers(SplittableRandom random) {
+    WorkerTarget worker = anyOf(WorkerTarget.NAMED, random);
+    long leaseMs = anyOf(List.of(1_000L, 3_000L, 12_000L, 60_000L), random);
+    Detour kill =
+        new Detour(
+            new NemesisCommand.KillWorker(worker, 0), new OperatorCommand.StartWorker(worker));
+    Detour lease = new Detour(new OperatorCommand.SetLease(leaseMs, leaseMs * 2 / 3, 500), null);
+    return List.of(
+        kill,
+        kill,
+        lease,
+        lease,
+        new Detour(new NemesisCommand.KillWorker(WorkerTarget.ACTIVE, 0), null),
+        new Detour(new SwitchCommand.SetSwitch(SwitchName.FENCING, false), null),
+        new Detour(new OperatorCommand.StartWorker(worker), null),
+        new Detour(new OperatorCommand.RaiseToken(), null),
+        new Detour(new OperatorCommand.ConfirmProgram(), null),
+        new Detour(CommandKind.START_WORKERS.createUsual(0), null),
+        new Detour(new OperatorCommand.RemoveWorkers(), null));
   }
 
   private static List<Detour> onSettings(Drill drill, SplittableRandom random) {

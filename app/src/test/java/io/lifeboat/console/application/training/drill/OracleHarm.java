@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /**
  * What a play cost, counted from the clients' outcomes and the writes to keys.
  *
- * @param notServed by the kind and the priority of the requests
+ * @param notServed by the kind and the priority of the requests, and the workers' harms
  * @param due in the same way, for each second
  * @param lostWrites acknowledged writes that a restore or a forced quorum undid
  * @param wrongKeys prepared keys that were acknowledged with another value
@@ -43,6 +43,8 @@ record OracleHarm(
     Multiset<String> givenUp) {
   private static final String RESTORE = "restore";
   private static final String NOT_SENT = "not sent";
+  private static final String STALE = "stale writes";
+  private static final String NO_WORK = "seconds without work";
 
   /**
    * @param leastMs a play that ended sooner counts as if its last load had lasted until then
@@ -76,6 +78,7 @@ record OracleHarm(
     int unsentAtEnd = Math.max(0, rate - (last.enabled() ? last.operationsPerSecond() : 0));
     notServed.add(NOT_SENT, (int) (unsentAtEnd * Math.max(0, leastMs - lengthMs(witness)) / 1_000));
     due.put(NOT_SENT, (double) rate);
+    countWork(witness, from, to, notServed, due);
     int stops =
         witness
             .timesOf(fact ->
@@ -91,6 +94,26 @@ record OracleHarm(
         witness.voters().stream().filter(witness::isSpoiled).count(),
         stops,
         givenUp(witness));
+  }
+
+  /** Counts the seconds without new work in the ledger, and the writes with an older token. */
+  private static void countWork(
+      OracleWitness witness, long from, long to, Multiset<String> harm, Map<String, Double> due) {
+    long highest = 0;
+    for (Fact.LedgerWritten write : witness.all(Fact.LedgerWritten.class)) {
+      harm.add(STALE, write.accepted() && write.token() < highest ? 1 : 0);
+      highest = Math.max(highest, write.token());
+    }
+    if (highest > 0) {
+      long worked =
+          witness.timesOf(fact -> fact instanceof Fact.LedgerWritten f && f.accepted()).stream()
+              .filter(at -> at >= from && at < to)
+              .map(at -> (at - from) / Oracle.SECOND)
+              .distinct()
+              .count();
+      harm.add(NO_WORK, (int) Math.max(0, (to - from) / Oracle.SECOND - worked));
+      due.putAll(Map.of(STALE, 4.0, NO_WORK, 1.0));
+    }
   }
 
   static long lengthMs(OracleWitness witness) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.client.ClientPort;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.etcd.EtcdTerminal;
@@ -80,7 +81,7 @@ final class TerminalPlay {
         DrillSession session = DrillSession.withBriefing(cluster, drill, SEED)) {
       Cluster visible = new TraineeCluster(cluster);
       try (ConsoleStore store = ConsoleStore.ofTrainee(visible);
-          var _ = serviceOf(session, visible, store).listen(home.resolve("lifeboat"))) {
+          var _ = serviceOf(session, visible, store, cluster).listen(home.resolve("lifeboat"))) {
         cluster.start().toCompletableFuture().join();
         int split = lines.indexOf(AFTER_BRIEFING);
         if (split >= 0) {
@@ -107,9 +108,10 @@ final class TerminalPlay {
   }
 
   private static TerminalService serviceOf(
-      DrillSession session, Cluster visible, ConsoleStore store) {
+      DrillSession session, Cluster visible, ConsoleStore store, ClientPort cluster) {
     TerminalService service =
-        new TerminalService(visible, store, () -> TerminalService.Restriction.CLUSTER_HIDDEN);
+        new TerminalService(
+            visible, store, cluster, () -> TerminalService.Restriction.CLUSTER_HIDDEN);
     service.setTaskHandler(new TaskService(session, visible, store::latest)::answer);
     return service;
   }

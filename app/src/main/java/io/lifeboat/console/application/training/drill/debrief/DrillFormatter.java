@@ -14,6 +14,7 @@ import io.lifeboat.console.application.text.ResultMsg;
 import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.text.WorkerMsg;
 import io.lifeboat.console.application.training.drill.file.Change;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
@@ -196,6 +197,17 @@ public final class DrillFormatter {
       case Standard.Leader leader ->
           Text.of(DrillMsg.STANDARD_LEADER, leader.nodes().stream().sorted().toList(), within);
       case Standard.LeaderNear _ -> Text.of(SiteMsg.STANDARD_LEADER_NEAR, within);
+      case Standard.WorkerActive asks ->
+          Text.of(asks.fenced() ? WorkerMsg.STANDARD_FENCED : WorkerMsg.STANDARD_ACTIVE, within);
+      case Standard.LeaseFits asks ->
+          Text.of(
+              WorkerMsg.STANDARD_LEASE,
+              within,
+              asks.leastDeadlineMs() / MS_PER_SECOND,
+              asks.mostLeaseMs() / MS_PER_SECOND);
+      case Standard.KeepLedger keep -> Text.of(WorkerMsg.STANDARD_KEEP_LEDGER, keep.most());
+      case Standard.KeepWorking keep ->
+          Text.of(WorkerMsg.STANDARD_KEEP_WORKING, keep.mostMs() / MS_PER_SECOND);
       case Standard.Latency latency ->
           Text.of(
               DrillMsg.STANDARD_LATENCY,

@@ -291,6 +291,11 @@ public record Drill(
     return initialCluster.engine().isExternal();
   }
 
+  /** Whether its faults wait until the trainee says that their own program is running. */
+  public boolean waitsForProgram() {
+    return asksFor(new OperatorCommand.ConfirmProgram());
+  }
+
   /** Whether {@code actions} lists this command. */
   public boolean expects(String command) {
     return actions.stream().anyMatch(each -> each.command().equals(command));

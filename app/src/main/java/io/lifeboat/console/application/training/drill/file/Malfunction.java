@@ -29,11 +29,12 @@ public record Malfunction(
         .map(caused ->
             caused.family() == kind.family()
                 || kind == MalfunctionKind.SLOW_CLIENT
+                || kind == MalfunctionKind.WORKER_DEADLINE
                 || kind == MalfunctionKind.NOTHING_LASTING)
         .orElse(
             switch (kind) {
               case WRONG_RULE -> command instanceof SwitchCommand.ActivatePolicy;
-              case FORGOTTEN_SWITCH -> command instanceof SwitchCommand;
+              case FORGOTTEN_SWITCH, WORKER_DEADLINE -> command instanceof SwitchCommand;
               default -> kind == MalfunctionKind.BAD_WRITE;
             });
   }
@@ -56,6 +57,7 @@ public record Malfunction(
           RETRY_STORM,
           SLOW_CLIENT,
           FAR_LEADER,
+          WORKER_DEADLINE,
           NOTHING_LASTING ->
           true;
       default -> caused == kind;

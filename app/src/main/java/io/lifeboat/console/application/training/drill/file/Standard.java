@@ -225,6 +225,22 @@ public sealed interface Standard {
   /** Clients are served, and no key holds the result of a bad write. */
   record ValuesRight(long heldMs) implements Timed {}
 
+  /**
+   * A worker's writes are accepted, and no stale ones are.
+   *
+   * @param fenced whether the ledger must be fencing
+   */
+  record WorkerActive(boolean fenced, long heldMs) implements Timed {}
+
+  /** The workers' renewal deadline is at least this long, and their lease at most this long. */
+  record LeaseFits(long leastDeadlineMs, long mostLeaseMs) implements Timed {}
+
+  /** The ledger accepts no more stale writes than this. */
+  record KeepLedger(long most) implements Standing {}
+
+  /** The time without an active worker does not exceed this in total. */
+  record KeepWorking(long mostMs) implements Standing {}
+
   /** The alarm NOSPACE is disarmed, and no file takes more than half its quota, for some time. */
   record HasSpace(long heldMs) implements Timed {}
 

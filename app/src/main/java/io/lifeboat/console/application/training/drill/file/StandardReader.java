@@ -6,6 +6,7 @@ import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.HistoryOrigin;
+import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.scenario.Located;
@@ -81,6 +82,13 @@ record StandardReader(List<MalfunctionPool> malfunctions, Limits limits) {
   private static final Property<Shape.Words<Control>> SWITCHED_BY =
       Property.constant("switchedBy", Control.class).optional();
 
+  private static final Property<Shape.Flag> FENCED = Property.flag("fenced", false);
+  private static final Property<Shape.Whole> DEADLINE =
+      Property.whole("leastDeadlineMs", 0, LeaseTimes.MAX_MS);
+  private static final Property<Shape.Whole> LEASE =
+      Property.whole("mostLeaseMs", 1, LeaseTimes.MAX_MS);
+  private static final Property<Shape.Whole> STALE = Property.whole("most", 0, 100_000, 0);
+
   static final Shape.Tagged SHAPE = shape();
 
   private static Property<Shape.WordList<String>> nodes(String name) {
@@ -125,12 +133,16 @@ record StandardReader(List<MalfunctionPool> malfunctions, Limits limits) {
     add(kinds, "has-space", HELD, WITHIN);
     add(kinds, "healthy", HELD, WITHIN);
     add(kinds, "changed", CHANGE, NODES.optional(), FLAG, HELD, WITHIN);
+    add(kinds, "worker-active", FENCED, HELD, WITHIN);
+    add(kinds, "lease-times", DEADLINE, LEASE, WITHIN);
     add(kinds, "leader-last");
     add(kinds, "backup-first");
     add(kinds, "keep-serving", OUTAGE);
     add(kinds, "keep-answering", REQUESTS, PERCENT, IN_TIME, FRESH);
     add(kinds, "keep-values", PERCENT);
     add(kinds, "keep-data");
+    add(kinds, "keep-ledger", STALE);
+    add(kinds, "keep-working", OUTAGE);
     return new Shape.Tagged("standard", FileError.A_STANDARD.of(), DO, kinds);
   }
 
@@ -172,6 +184,11 @@ record StandardReader(List<MalfunctionPool> malfunctions, Limits limits) {
               heldMs);
       case "keep-answering" -> new Standard.KeepAnswering(readShare(fields));
       case "keep-values" -> new Standard.KeepValues((int) fields.wholeNumber(PERCENT));
+      case "worker-active" -> new Standard.WorkerActive(fields.yesOrNo(FENCED), heldMs);
+      case "lease-times" ->
+          new Standard.LeaseFits(fields.wholeNumber(DEADLINE), fields.wholeNumber(LEASE));
+      case "keep-ledger" -> new Standard.KeepLedger(fields.wholeNumber(STALE));
+      case "keep-working" -> new Standard.KeepWorking(fields.wholeNumber(OUTAGE));
       case "values-right" -> new Standard.ValuesRight(heldMs);
       case "replicas-agree" -> new Standard.ReplicasAgree();
       case "nothing-broken" -> new Standard.NothingBroken(heldMs);

@@ -71,6 +71,10 @@ final class DiagnosisChoices {
         actual.add(MalfunctionKind.FORGOTTEN_SWITCH);
       }
     }
+    if (count(actual, Family.WORKERS) > 0) {
+      // One choice about workers would give the answer away.
+      actual.addAll(List.of(MalfunctionKind.WORKER_PAUSED, MalfunctionKind.WORKER_DEADLINE));
+    }
     if (drill.isPlannedChange()) {
       return Stream.of(MalfunctionKind.values())
           .filter(

@@ -380,7 +380,7 @@ final class DrillDirector {
         progress.tasks().stream()
             .anyMatch(task ->
                 task.task().standard() instanceof Standard.Timed && task.stage() != Stage.WAITING);
-    if (!wasAnythingAsked) {
+    if (!wasAnythingAsked || (drill.waitsForProgram() && malfunctions.isEmpty())) {
       return DrillEnd.NO_FAULT;
     }
     return ScoreCalculator.awaitsChecklist(progress) ? null : DrillEnd.DONE;
@@ -401,10 +401,14 @@ final class DrillDirector {
     boolean allOver = asked.stream().allMatch(task -> task.stage().isOver());
     // On a busy machine, a fault such as a full quota takes longer than the wait for its cue.
     boolean injecting = malfunctions.stream().anyMatch(each -> !each.unanswered.isEmpty());
-    // A task that has just been given is still waiting in the facts.
+    // A task that has just been given is still waiting in the facts, and a time comes for certain.
     boolean isCueUnderWay =
         asked.stream()
-            .anyMatch(task -> task.stage() == Stage.WAITING && given.contains(task.task().id()));
+            .filter(task -> task.stage() == Stage.WAITING)
+            .anyMatch(task ->
+                given.contains(task.task().id())
+                    || (task.task().cue().when() instanceof Cue.Broken
+                        && !progress.malfunctions().isEmpty()));
     boolean quiet =
         stepsLeft() == 0
             && !isCueUnderWay

@@ -499,8 +499,11 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
       return; // The drill is still starting.
     }
     if (!planned) {
-      planned = true;
-      director.scheduleMalfunctions(drill.selectMalfunctions(seed), progress.time().begunMicros());
+      findFaultsStart(progress)
+          .ifPresent(from -> {
+            planned = true;
+            director.scheduleMalfunctions(drill.selectMalfunctions(seed), from);
+          });
     }
     ReferenceSource source = references;
     long elapsedMs = progress.time().elapsedMicros(progress.time().nowMicros()) / 1_000;
@@ -521,6 +524,19 @@ public final class DrillSession implements PlayableDrill, AutoCloseable {
       director.advance(due, now, inbox.isEmpty());
       hasInjectedAll = director.hasInjectedAll();
     }
+  }
+
+  /** The moment from which the faults' times count, on the agenda's clock. */
+  private Optional<Long> findFaultsStart(DrillProgress progress) {
+    if (!drill.waitsForProgram()) {
+      return Optional.of(progress.time().begunMicros());
+    }
+    return progress.response().actions().stream()
+        .filter(each ->
+            each.command() instanceof OperatorCommand.ConfirmProgram
+                && each.outcome() instanceof Outcome.Ok)
+        .findFirst()
+        .map(each -> DrillDirector.agendaMicros(progress, each.atMicros()));
   }
 
   private void settleScore() {

@@ -14,6 +14,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.cluster.model.SwitchPosition;
+import io.lifeboat.cluster.model.Worker;
 import io.lifeboat.cluster.quorum.Topology;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LoggedCommand;
@@ -47,11 +48,18 @@ final class ActionRater {
   /** The commands that undo a command on the same nodes. */
   private static final Map<String, Set<String>> UNDONE_BY =
       ImmutableMap.of(
-          "kill", ImmutableSet.of("start", "restart"),
-          "stop", ImmutableSet.of("start", "restart"),
-          "freeze", ImmutableSet.of("unfreeze", "restart"),
-          "isolate", Set.of("rejoin"),
-          "add-node", Set.of("remove-node"));
+          "kill",
+          ImmutableSet.of("start", "restart"),
+          "stop",
+          ImmutableSet.of("start", "restart"),
+          "freeze",
+          ImmutableSet.of("unfreeze", "restart"),
+          "isolate",
+          Set.of("rejoin"),
+          "kill-worker",
+          Set.of("start-worker"),
+          "add-node",
+          Set.of("remove-node"));
 
   /** A second use of one of these sets the same thing again. */
   private static final Set<String> SETTINGS =
@@ -177,6 +185,15 @@ final class ActionRater {
                   && !onlyDisturbs(CommandNames.targets(command).getFirst(), progress, state);
           case OperatorCommand.RebuildNode _, OperatorCommand.ReplaceNode _ -> hitsHealthyNode;
           case OperatorCommand.TransferLeadership c -> state.detection().isDamaged(c.node());
+          case NemesisCommand.KillWorker c ->
+              state
+                  .work()
+                  .workers()
+                  .find(c.worker())
+                  .filter(worker ->
+                      worker.status() == Worker.Status.RUNNING
+                          && !state.work().isLate(worker, state.nowMicros()))
+                  .isPresent();
           case OperatorCommand.RollingRestart _, NemesisCommand.Inject _ -> true;
           case OperatorCommand.RestoreBackup _ -> !drill.acceptsRestore();
           case OperatorCommand.RecoverQuorum _ -> !drill.acceptsRecovery();

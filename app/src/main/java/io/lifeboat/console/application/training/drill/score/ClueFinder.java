@@ -7,6 +7,7 @@ import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.cluster.model.Worker;
 import io.lifeboat.console.application.engine.wiring.EngineAdapters;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.LinkState;
@@ -20,7 +21,9 @@ import io.lifeboat.console.application.text.EvidenceMsg;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.SiteOf;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.text.WorkerMsg;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.Transition;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -123,6 +126,18 @@ record ClueFinder(StartedMalfunction malfunction, long firstPeriod, Transition t
               .filter(leader -> seen.system().roundTripMs(NodeId.CLIENT, leader) > 0)
               .map(leader ->
                   Text.of(SiteMsg.CLUE_FAR, new SiteOf(leader), new SiteOf(NodeId.CLIENT)))
+              .orElse(null);
+      case WORKER_PAUSED ->
+          seen.work()
+              .superseded()
+              .filter(Worker::works)
+              .map(late -> Text.of(WorkerMsg.CLUE_PAUSED, late.name()))
+              .orElse(null);
+      case WORKER_DEADLINE ->
+          Optional.ofNullable(seen.work().workers().times())
+              .filter(_ -> seen.work().isIdle())
+              .map(times ->
+                  Text.of(WorkerMsg.CLUE_DEADLINE, Duration.ofMillis(times.renewDeadlineMs())))
               .orElse(null);
       case LINK_SLOW -> describeDelay(links(false));
       case NODE_BEHIND -> describeLag(seen);

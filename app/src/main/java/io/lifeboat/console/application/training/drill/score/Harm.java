@@ -29,6 +29,9 @@ public record Harm(
   public enum Kind {
     WRITES_UNDONE,
     WRONG_VALUES,
+    STALE_WRITES,
+    /** It is counted in seconds. */
+    WITHOUT_WORKER,
     NOT_SERVED,
     WITHHELD,
     /** It is counted in seconds. */
@@ -54,7 +57,8 @@ public record Harm(
   }
 
   private Amount amount(HarmMsg play, long value) {
-    Text text = Text.of(kind == Kind.WITHOUT_RESERVE ? HarmMsg.SECONDS : HarmMsg.COUNT, value);
+    boolean isTime = kind == Kind.WITHOUT_RESERVE || kind == Kind.WITHOUT_WORKER;
+    Text text = Text.of(isTime ? HarmMsg.SECONDS : HarmMsg.COUNT, value);
     return new Amount(Text.of(play), value, text, play == HarmMsg.YOU);
   }
 

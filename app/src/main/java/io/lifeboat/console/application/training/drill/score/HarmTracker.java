@@ -30,12 +30,14 @@ import org.jspecify.annotations.Nullable;
  */
 record HarmTracker(
     long withoutReserveMicros,
+    long withoutWorkerMicros,
+    long staleWrites,
     double withheld,
     @Nullable Long restoredWrites,
     Set<String> wrongKeys,
     @Nullable Long writesSinceStop,
     List<Step> steps) {
-  static final HarmTracker NONE = new HarmTracker(0, 0, 0L, Set.of(), null, List.of());
+  static final HarmTracker NONE = new HarmTracker(0, 0, 0, 0, 0L, Set.of(), null, List.of());
 
   /**
    * An irreversible step. Its command may still be refused.
@@ -56,6 +58,9 @@ record HarmTracker(
     Set<String> wrongNow = was.data().values().wrongKeys();
     return new HarmTracker(
         withoutReserveMicros + (lacksReserve(was, transition.before()) ? micros : 0),
+        withoutWorkerMicros
+            + (transition.before().work().isIdle() && !was.malfunctions().isEmpty() ? micros : 0),
+        staleWrites + (fact instanceof Fact.LedgerWritten f && f.stale() && f.accepted() ? 1 : 0),
         withheld
             + Math.max(0, rateOf(was.left().start()) - rateOf(transition.before())) * micros / 1e6,
         fact instanceof Fact.BackupRestored restore ? plus(restore.undoneWrites()) : restoredWrites,

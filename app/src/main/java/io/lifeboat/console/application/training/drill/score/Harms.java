@@ -112,6 +112,8 @@ public final class Harms {
       all.add(writesUndone());
     }
     all.add(wrongValues());
+    all.add(staleWrites());
+    all.add(withoutWorker());
     Requests due = Requests.sum(PlayOutcomes.requestsBySecond(progress));
     List<RequestGroup> groups = RequestGroup.occurringIn(due);
     groups.forEach(group -> all.add(notServed(group, group.of(due), groups.size() > 1)));
@@ -141,6 +143,19 @@ public final class Harms {
   private Harm wrongValues() {
     boolean isOwn = trainee.wrongValues() > mostOfReferences(PlayOutcome::wrongValues);
     return compare(Kind.WRONG_VALUES, null, PlayOutcome::wrongValues, isOwn);
+  }
+
+  /** The count varies with the timing of a run, so both plays together excuse some. */
+  private Harm staleWrites() {
+    boolean isOwn = trainee.staleWrites() > sumOfReferences(PlayOutcome::staleWrites);
+    return compare(Kind.STALE_WRITES, null, PlayOutcome::staleWrites, isOwn);
+  }
+
+  /** A slow trainee has the pauses of doing nothing first, and then those of the good play. */
+  private Harm withoutWorker() {
+    ToLongFunction<PlayOutcome> seconds = play -> Math.round(play.withoutWorkerMs() / 1e3);
+    long excused = sumOfReferences(seconds) + TOLERATED_SECONDS + busySeconds();
+    return compare(Kind.WITHOUT_WORKER, null, seconds, seconds.applyAsLong(trainee) > excused);
   }
 
   private Harm withheld() {
@@ -232,6 +247,12 @@ public final class Harms {
         ? 0
         : Math.max(
             measure.applyAsLong(references.nothing()), measure.applyAsLong(references.good()));
+  }
+
+  private long sumOfReferences(ToLongFunction<PlayOutcome> measure) {
+    return references == null
+        ? 0
+        : measure.applyAsLong(references.nothing()) + measure.applyAsLong(references.good());
   }
 
   private Harm compare(

@@ -35,6 +35,8 @@ public final class PlayOutcomes {
         Sets.union(progress.harm().wrongKeys(), progress.data().values().wrongKeys()).size(),
         Math.round(progress.harm().withheld()),
         progress.harm().withoutReserveMicros() / 1_000,
+        progress.harm().staleWrites(),
+        progress.harm().withoutWorkerMicros() / 1_000,
         IrreversibleSteps.taken(progress).stream().map(HarmTracker.Step::kind).toList(),
         progress.tasks().stream()
             .filter(task -> task.stage() == TaskState.Stage.MISSED)

@@ -67,7 +67,7 @@ record Setting(Kind kind, String name) {
       case SwitchCommand.SetTolerance _ ->
           Stream.concat(
                   Stream.of(new Setting(Kind.TOLERANCE, "")),
-                  Stream.of(SwitchName.values()).map(Setting::of))
+                  SwitchName.ofCluster().stream().map(Setting::of))
               .toList();
       case OperatorCommand.SetWorkload _ -> List.of(new Setting(Kind.LOAD, ""));
       case OperatorCommand.StartWithFlags c -> List.of(new Setting(Kind.FLAGS, c.node().value()));
@@ -88,6 +88,14 @@ record Setting(Kind kind, String name) {
           OperatorCommand.ClientWrite _,
           OperatorCommand.DeleteOldLoad _,
           NemesisCommand _ ->
+          List.of();
+      // The goals on the workers, and their harms, judge these.
+      case OperatorCommand.StartWorkers _,
+          OperatorCommand.RemoveWorkers _,
+          OperatorCommand.SetLease _,
+          OperatorCommand.StartWorker _,
+          OperatorCommand.RaiseToken _,
+          OperatorCommand.ConfirmProgram _ ->
           List.of();
       case OperatorCommand.ClientRead _,
           OperatorCommand.LocalRead _,

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.training.drill.score;
 import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
+import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.MemberMetric;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
@@ -17,11 +18,13 @@ import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.state.ServiceStatus;
 import io.lifeboat.console.application.state.StoreUse;
 import io.lifeboat.console.application.state.TrafficSummary;
+import io.lifeboat.console.application.state.WorkState;
 import io.lifeboat.console.application.text.ChecklistMsg;
 import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.text.WorkerMsg;
 import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import java.util.Collection;
@@ -65,6 +68,8 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
       case Standard.Voters voters -> checkVoters(voters).or(this::checkService);
       case Standard.Leader leader -> checkService().or(() -> checkLeader(leader.nodes()));
       case Standard.LeaderNear _ -> checkService().or(this::checkLeaderNear);
+      case Standard.WorkerActive asks -> checkWork(asks.fenced());
+      case Standard.LeaseFits asks -> checkLease(asks);
       case Standard.Latency latency -> checkLatency(latency.mostMs());
       case Standard.Answered asks ->
           Shares.findMissing(asks.share(), recent(asks.share().mostMs()))
@@ -184,6 +189,25 @@ public record TaskConditions(ConsoleState now, DrillProgress progress) {
 
   private Requests recent(long mostMs) {
     return Shares.recent(now, now.nowMicros(), mostMs);
+  }
+
+  private Optional<Text> checkWork(boolean fenced) {
+    WorkState work = now.work();
+    return require(!work.acceptsStaleWrites(now.nowMicros()), WorkerMsg.MISSING_NO_STALE)
+        .or(() ->
+            require(
+                !work.isIdle()
+                    && work.recentWrites(now.nowMicros()).anyMatch(Fact.LedgerWritten::accepted),
+                WorkerMsg.MISSING_WORK))
+        .or(() -> require(!fenced || now.isFencing(), WorkerMsg.MISSING_FENCING));
+  }
+
+  private Optional<Text> checkLease(Standard.LeaseFits asks) {
+    LeaseTimes times = now.work().workers().times();
+    return times == null
+        ? Optional.of(Text.of(WorkerMsg.MISSING_WORK))
+        : require(times.renewDeadlineMs() >= asks.leastDeadlineMs(), WorkerMsg.MISSING_DEADLINE)
+            .or(() -> require(times.leaseMs() <= asks.mostLeaseMs(), WorkerMsg.MISSING_TAKEOVER));
   }
 
   private Optional<Text> checkSpace() {

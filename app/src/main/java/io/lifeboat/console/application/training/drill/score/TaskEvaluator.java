@@ -104,6 +104,9 @@ final class TaskEvaluator {
           progress.end() != null
               && Shares.findMissing(share, Shares.sinceFirstFault(share, progress)).isPresent();
       case Standard.KeepValues(int least) -> Shares.percentNeverWrong(progress) < least;
+      case Standard.KeepLedger(long most) -> progress.harm().staleWrites() > most;
+      case Standard.KeepWorking(long most) ->
+          progress.harm().withoutWorkerMicros() > most * MICROS_PER_MS;
       case Standard.LeaderLast() -> progress.change().tookLeaderEarly();
       case Standard.BackupFirst() -> progress.change().beganWithoutBackup();
       // Until the end, a later restore can bring the writes back.

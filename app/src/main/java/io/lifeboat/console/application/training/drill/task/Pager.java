@@ -51,7 +51,9 @@ public final class Pager {
     }
     return seen.get().alarms().active().stream()
         .filter(line -> line.raisedMicros() >= begun)
-        .filter(line -> seen.get().run().deployment().external().isPage(line.key().kind()))
+        .filter(line ->
+            line.key().kind().isAboutWorkers()
+                || seen.get().run().deployment().external().isPage(line.key().kind()))
         .sorted(Comparator.comparingLong(AlarmLine::raisedMicros))
         .toList();
   }

@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.drill.task;
 
 import io.lifeboat.cluster.Cluster;
+import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.Outcome;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.PlainLine;
@@ -11,10 +12,13 @@ import io.lifeboat.console.application.terminal.TerminalReply;
 import io.lifeboat.console.application.terminal.TerminalReply.Result;
 import io.lifeboat.console.application.text.Columns;
 import io.lifeboat.console.application.text.DrillMsg;
+import io.lifeboat.console.application.text.HttpMsg;
 import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.ShellMsg;
 import io.lifeboat.console.application.text.TerminalMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.text.WorkerMsg;
 import io.lifeboat.console.application.training.drill.debrief.DrillFormatter;
 import io.lifeboat.console.application.training.drill.file.DrillTask;
 import io.lifeboat.console.application.training.drill.play.DrillSession;
@@ -68,6 +72,11 @@ public final class TaskService {
     String rest = String.join(" ", words.subList(1, words.size()));
     if (action.equals("ack") && rest.isEmpty()) {
       return whileRunning(messages, () -> acknowledge(messages));
+    }
+    if (action.equals("ready") && rest.isEmpty()) {
+      return session.drill().waitsForProgram()
+          ? whileRunning(messages, () -> confirmProgram(messages))
+          : TerminalReply.of(Result.REFUSED, messages.get(WorkerMsg.WAITS_FOR_NO_PROGRAM));
     }
     if (action.equals("hint")) {
       return whileRunning(messages, () -> takeHint(rest, messages));
@@ -143,6 +152,18 @@ public final class TaskService {
         waiting.isEmpty()
             ? List.of(Text.of(ShellMsg.NO_PAGE))
             : waiting.stream().map(page -> Text.of(ShellMsg.ACKNOWLEDGED, page.title())).toList());
+  }
+
+  private TerminalReply confirmProgram(Messages messages) {
+    CompletableFuture<Outcome> outcome =
+        cluster.submit(new OperatorCommand.ConfirmProgram()).outcome().toCompletableFuture();
+    if (!session.await(outcome::isDone, CONFIRM_LIMIT)) {
+      return notConfirmed(messages);
+    }
+    return outcome.join() instanceof Outcome.Fail refused
+        ? TerminalReply.of(
+            Result.REFUSED, messages.get(HttpMsg.REFUSED, Phrases.toText(refused.explanation())))
+        : done(messages, List.of(Text.of(WorkerMsg.PROGRAM_CONFIRMED)));
   }
 
   private synchronized TerminalReply takeHint(String number, Messages messages) {

@@ -17,6 +17,7 @@ import io.lifeboat.cluster.model.LinkSuspicion;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeSet;
 import io.lifeboat.cluster.model.SystemDescription;
+import io.lifeboat.cluster.model.Worker;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.training.drill.file.Concealment;
 import java.util.HashSet;
@@ -171,6 +172,8 @@ public record TraineeFilter(
       case Fact.WorkloadChanged f -> record.cause() == null || isOwn(record.cause()) ? f : null;
 
       case Fact.SystemChanged f -> new Fact.SystemChanged(f.system().withoutCauses());
+      case Fact.WorkerChanged(Worker seen) ->
+          new Fact.WorkerChanged(new Worker(seen.name(), seen.token(), seen.status(), false));
       case Fact.NodeKilled f when dark.contains(f.node()) -> null;
 
       // Reports of nodes
@@ -202,6 +205,10 @@ public record TraineeFilter(
       // Observations and actions from outside
       case Fact.ClusterStarting _,
           Fact.LeaderPlaced _,
+          Fact.LeaseTimesSet _,
+          Fact.LeaseWritten _,
+          Fact.LedgerWritten _,
+          Fact.WorkersRemoved _,
           Fact.NodeDied _,
           Fact.ConnectionRefused _,
           Fact.NodesHosted _,

@@ -49,7 +49,7 @@ class HarmsTest {
                     SERVED, 0, second < refusingSeconds ? Map.of("search", 40L) : Map.of()))
             .toList();
     return new PlayOutcome(
-        seconds, 0L, 0, 0, 0, List.of(steps), List.of(), List.of(NodeId.of(3)), List.of());
+        seconds, 0L, 0, 0, 0, 0, 0, List.of(steps), List.of(), List.of(NodeId.of(3)), List.of());
   }
 
   private static DrillRun refusingSearches(DrillRun run, int seconds) {
@@ -103,6 +103,8 @@ class HarmsTest {
             0L,
             0,
             10L * (usual.operationsPerSecond() - rate),
+            0,
+            0,
             0,
             List.of(),
             List.of(),
