@@ -1,5 +1,4 @@
 package io.lifeboat.console.application.state.alarm;
-import io.lifeboat.console.application.state.alarm.AlarmMsg;
 
 import static io.lifeboat.console.application.state.alarm.AlarmDisplay.DEGRADATION;
 import static io.lifeboat.console.application.state.alarm.AlarmDisplay.DETECTION;

@@ -26,14 +26,27 @@ import org.jspecify.annotations.Nullable;
  * @param led the leader at the start, or null
  * @param term that leader's term
  * @param committed the highest commit index at the start
+ * @param staleToken the highest token of a recent stale write at the start, or -1
  */
-record WaitCondition(Condition what, @Nullable NodeId led, long term, long committed) {
+record WaitCondition(
+    Condition what, @Nullable NodeId led, long term, long committed, long staleToken) {
   private static final Set<FaultKind> LINK_FAULTS =
       EnumSet.range(FaultKind.ISOLATE, FaultKind.MESSAGE);
 
   static WaitCondition from(ConsoleState state, Condition what) {
     long committed = state.nodes().stream().mapToLong(ObservedNode::commitIndex).max().orElse(0);
-    return new WaitCondition(what, state.service().leader(), state.service().term(), committed);
+    return new WaitCondition(
+        what, state.service().leader(), state.service().term(), committed, staleTokenOf(state));
+  }
+
+  private static long staleTokenOf(ConsoleState state) {
+    return state
+        .work()
+        .recentWrites(state.nowMicros())
+        .filter(Fact.LedgerWritten::stale)
+        .mapToLong(Fact.LedgerWritten::token)
+        .max()
+        .orElse(-1);
   }
 
   /** Whether the condition holds. */
@@ -76,8 +89,7 @@ record WaitCondition(Condition what, @Nullable NodeId led, long term, long commi
       case ONE_WORKER ->
           state.work().workers().working().size() == 1 && state.work().superseded().isEmpty();
       case TAKEOVER -> state.work().superseded().isPresent();
-      case LATE_WRITE ->
-          state.work().recentWrites(state.nowMicros()).anyMatch(Fact.LedgerWritten::stale);
+      case LATE_WRITE -> staleTokenOf(state) > staleToken;
       case NORMAL -> isNormal(state);
     };
   }

@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.side.faults;
-import io.lifeboat.console.application.state.ConsoleState;
 
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.Site;
 import io.lifeboat.cluster.model.WorkerTarget;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.WorkerMsg;
 import io.lifeboat.console.ui.kit.action.ActionItem;
