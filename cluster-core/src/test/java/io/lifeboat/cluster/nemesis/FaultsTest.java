@@ -32,6 +32,7 @@ import io.lifeboat.cluster.model.Link;
 import io.lifeboat.cluster.model.MessageAction;
 import io.lifeboat.cluster.model.MessageKind;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.cluster.refusal.Refusals;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.ScenarioParser;
@@ -88,6 +89,7 @@ public class FaultsTest {
                     "k"))
             .with("shape", DelayShape.UNIFORM)
             .with(Arguments.SITE, "Paris")
+            .with(Arguments.WORKER, WorkerTarget.ACTIVE)
             .with(Arguments.NODE, fault.description().targets().isNode() ? N2 : null);
     for (Parameter parameter : fault.description().parameters()) {
       arguments = arguments.with(parameter.name(), parameter.usual());
@@ -134,7 +136,10 @@ public class FaultsTest {
   @MethodSource("faults")
   void onlyAnInstructorInjectsItUnlessItIsAKill(FaultDefinition<?> fault) {
     assertThat(usualCommand(fault).requiredRole())
-        .isEqualTo(fault.word().equals("kill") ? AccessRole.OPERATOR : AccessRole.INSTRUCTOR);
+        .isEqualTo(
+            Set.of("kill", "kill-worker").contains(fault.word())
+                ? AccessRole.OPERATOR
+                : AccessRole.INSTRUCTOR);
   }
 
   /** The plan knows an active fault only by what facts say of it. */

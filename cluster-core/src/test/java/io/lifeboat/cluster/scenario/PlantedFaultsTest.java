@@ -70,7 +70,8 @@ class PlantedFaultsTest {
             serviceFaults(),
             recoveryFaults(),
             repairFaults(),
-            symptomFaults())
+            symptomFaults(),
+            workFaults())
         .flatMap(each -> each);
   }
 
@@ -101,6 +102,16 @@ class PlantedFaultsTest {
         new Planted("an alarm", new AlarmNotRaised(List.of("node-down")).evaluate(outage)),
         new Planted("the leader stays", new Check.LeaderChanges(1, 9, 0).evaluate(calm)),
         new Planted("no alarm", new Check.AlarmRaised(List.of("no-leader"), false).evaluate(calm)));
+  }
+
+  private static Stream<Planted> workFaults() {
+    RunEvidence run =
+        SymptomChecksTest.evidence(ClientChecksTest.RUN, 0, new WorkCheck.Work(50, 1, 0, 5_001));
+    return Stream.of(
+        new Planted("a stale write", new WorkCheck(WorkCheck.Figure.STALE_WRITES, 0).evaluate(run)),
+        new Planted(
+            "the work stands still",
+            new WorkCheck(WorkCheck.Figure.WITHOUT_WORKER, 5_000).evaluate(run)));
   }
 
   // Safety properties

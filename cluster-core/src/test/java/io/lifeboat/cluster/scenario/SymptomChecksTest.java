@@ -17,6 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The checks that say what an incident is, each with a run that must break it. */
 class SymptomChecksTest {
   static RunEvidence evidence(Symptoms symptoms, long lateMs) {
+    return evidence(symptoms, lateMs, new WorkCheck.Work(0, 0, 0, 0));
+  }
+
+  static RunEvidence evidence(Symptoms symptoms, long lateMs, WorkCheck.Work work) {
     return new RunEvidence(
         SafetyChecker.start(),
         new CheckResult("digests-agree", Verdict.HOLDS, ""),
@@ -33,7 +37,7 @@ class SymptomChecksTest {
         true,
         List.of(),
         symptoms,
-        new WorkCheck.Work(0, 0, 0, 0));
+        work);
   }
 
   private static Verdict verdict(String check, Symptoms symptoms, long lateMs)

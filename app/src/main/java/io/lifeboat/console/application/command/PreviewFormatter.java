@@ -39,6 +39,7 @@ import io.lifeboat.console.application.text.FactsMsg;
 import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.text.WorkerMsg;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -145,7 +146,10 @@ final class PreviewFormatter {
               ? Text.of(CommandMsg.PREVIEW_WORKLOAD_ON, to.operationsPerSecond(), to.writePercent())
               : Text.of(CommandMsg.PREVIEW_WORKLOAD_OFF);
       case OperatorCommand.RestoreBackup c when c.replacesData() ->
-          RestorePreview.of(c.name(), state);
+          state.work().workers().isEmpty()
+              ? RestorePreview.of(c.name(), state)
+              : Wording.joinSentences(
+                  RestorePreview.of(c.name(), state), Text.of(WorkerMsg.RESTORE_SETS_BACK));
       default -> plain(command, nodes, state);
     };
   }

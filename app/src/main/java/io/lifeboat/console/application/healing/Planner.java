@@ -76,6 +76,7 @@ final class Planner {
         planner.addStepFor(AlarmKind.NO_SPACE);
       }
       planner.apply(planner.refused);
+      planner.followUpStaleWrites();
     }
     return planner.steps;
   }
@@ -122,6 +123,30 @@ final class Planner {
           Text.of(WorkerMsg.FENCING_BRINGS),
           sign);
     }
+  }
+
+  /** The writes of a late worker last seconds, but their cause stays. */
+  private void followUpStaleWrites() {
+    WorkState work = state.work();
+    Command fence = new SwitchCommand.SetSwitch(SwitchName.FENCING, true);
+    long accepted = work.account().staleAccepted();
+    if (!state.isFencing()
+        && accepted > 0
+        && !work.workers().isEmpty()
+        && steps.stream().noneMatch(step -> fence.equals(step.command()))) {
+      add(fence, Text.of(WorkerMsg.FENCING_BRINGS), Text.of(WorkerMsg.SIGN_WAS_STALE, accepted));
+    }
+    work.workers().all().stream()
+        .filter(copy -> work.workers().isOwnProgram() && work.isLate(copy, state.nowMicros()))
+        .forEach(copy ->
+            steps.add(
+                new PlanStep(
+                    Text.of(WorkerMsg.STOP_COPY, copy.name()),
+                    null,
+                    Text.of(WorkerMsg.STOP_COPY_WHY),
+                    Text.of(WorkerMsg.SIGN_STALE),
+                    List.of(),
+                    false)));
   }
 
   // Service

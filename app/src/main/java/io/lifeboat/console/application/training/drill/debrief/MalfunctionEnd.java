@@ -5,11 +5,13 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
 import io.lifeboat.console.application.state.timeline.Interval;
+import io.lifeboat.console.application.training.drill.file.Standard;
 import io.lifeboat.console.application.training.drill.score.DrillReducer;
 import io.lifeboat.console.application.training.drill.score.DrillReducer.DrillProgress;
 import io.lifeboat.console.application.training.drill.score.ScoreCalculator;
 import io.lifeboat.console.application.training.drill.score.StartedMalfunction;
 import io.lifeboat.console.application.training.drill.score.StoredValues;
+import io.lifeboat.console.application.training.drill.score.TaskState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -30,10 +32,22 @@ record MalfunctionEnd(
   private long repaired() {
     return switch (broken.kind()) {
       case BAD_WRITE -> valuesRestored();
+      case WORKER_DEADLINE -> leaseTimesMended();
       case LEADER_KILLED, NODE_KILLED, NODE_STOPPED, NODE_FROZEN ->
           broken.nodes().stream().mapToLong(this::runsAgain).max().orElse(to);
       default -> faultsEnded();
     };
+  }
+
+  /** The maintenance only shows this malfunction, which lies in the workers' times. */
+  private long leaseTimesMended() {
+    return progress.tasks().stream()
+        .filter(each ->
+            each.task().standard() instanceof Standard.LeaseFits
+                && each.stage() == TaskState.Stage.MET)
+        .flatMap(each -> Stream.ofNullable(each.endedMicros()))
+        .findFirst()
+        .orElse(to);
   }
 
   private long valuesRestored() {
