@@ -6,6 +6,7 @@ import io.lifeboat.cluster.command.AccessRole;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.OperatorCommand.StopNode;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.console.application.classroom.JoinLine;
 import io.lifeboat.console.application.diagnostics.NoWindowException;
 import io.lifeboat.console.application.http.HttpGateway;
@@ -20,6 +21,8 @@ import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.InstructorMsg;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.authoring.TalkLibrary;
+import io.lifeboat.console.application.training.authoring.TalkStudio;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillFiles;
@@ -81,6 +84,7 @@ public final class ConsoleApplication {
   private final ComparisonRunner runner;
   private final Path data;
   private final DebriefArchive debriefs;
+  private final TalkStudio talks;
   private final @Nullable String givenName;
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile int exitCode = NOT_STARTED;
@@ -145,6 +149,7 @@ public final class ConsoleApplication {
     this.preferencesStore = preferencesStore;
     this.runner = runner;
     this.data = data;
+    this.talks = new TalkStudio(new TalkLibrary(data), EmbeddedCluster::new);
     // A console that records nothing still reads what earlier ones recorded.
     this.debriefs =
         new RecordedDebriefs(
@@ -304,6 +309,7 @@ public final class ConsoleApplication {
     WindowSelection selection = next.selection();
     boolean tour = next.isUserCluster() && selection == null && classLine == null;
     Demo demo = next.demo();
+    Optional.ofNullable(demo).map(Demo::file).ifPresent(talks.library()::remember);
     if (demo == null || demo.isAuto() || (speaker != null && speaker.isClosed())) {
       closeSpeaker();
     } else if (speaker != null) {
@@ -395,7 +401,8 @@ public final class ConsoleApplication {
     } else {
       role = new WindowRole.Operator(drills, otherClusters(next));
     }
-    return new WindowSetup(role, http, Objects.requireNonNull(classroom).controllers(drills));
+    return new WindowSetup(
+        role, http, Objects.requireNonNull(classroom).controllers(drills), talks);
   }
 
   private WindowRole.@Nullable OtherClusters otherClusters(Session next) {
@@ -552,6 +559,7 @@ public final class ConsoleApplication {
 
   private void closeAll(Session current) {
     Optional.ofNullable(classroom).ifPresent(Classroom::close);
+    talks.close();
     sessions.closeAll(current);
   }
 

@@ -54,7 +54,7 @@ final class TraineeWindow {
     console =
         new CompositionRoot(
             new CompositionRoot.Run(exercise.traineeCluster(), store, RunRecording.NONE),
-            new WindowSetup(new WindowRole.TeamMember(drills), http, null),
+            new WindowSetup(new WindowRole.TeamMember(drills), http, null, null),
             new CompositionRoot.Environment(dialogs, new NativeFilePicker(), policies, runner),
             this.preferences);
     dialogs.setOwner(() -> stage, console.i18n());

@@ -5,10 +5,18 @@ import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.text.PlainLine;
 import io.lifeboat.console.application.check.Examples;
 import io.lifeboat.console.application.check.FileKind;
+import io.lifeboat.console.application.settings.UserDirectories;
 import io.lifeboat.console.application.text.Columns;
+import io.lifeboat.console.application.text.DeploymentMsg;
 import io.lifeboat.console.application.text.ExportMsg;
+import io.lifeboat.console.application.text.Messages;
+import io.lifeboat.console.application.text.TalkMsg;
+import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.authoring.TalkLibrary;
+import io.lifeboat.console.application.training.authoring.TalkRehearsal;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.demo.SlidePictures;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
 import io.lifeboat.console.application.training.incident.DemoFiles;
 import io.lifeboat.console.application.training.incident.Incident;
@@ -26,6 +34,7 @@ import io.lifeboat.console.cli.common.PathArgument;
 import io.lifeboat.console.cli.common.UserErrorException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -34,7 +43,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Opens the console on the stage, lists what it can show there, or exports a talk. */
+/** Opens the console on the stage, lists what it can show there, or rehearses or exports a talk. */
 @Command(
     description = "${cli.present-about}",
     exitCodeList = {
@@ -58,6 +67,12 @@ final class PresentCommand extends BaseCommand {
   @Option(names = "--export", paramLabel = "FILE", description = "${export.option}")
   private @Nullable String export;
 
+  @Option(names = "--rehearse", arity = "0", description = "${talks.option-rehearse}")
+  private boolean rehearse;
+
+  @Option(names = "--seed", paramLabel = "N", description = "${talks.option-seed}")
+  private @Nullable Long seed;
+
   @Option(names = "--theme", paramLabel = "THEME", description = "${cli.option-theme}")
   private @Nullable ThemeChoice theme;
 
@@ -71,8 +86,14 @@ final class PresentCommand extends BaseCommand {
   @Override
   protected int run() throws UserErrorException, BadScenarioException {
     Logging.applyVerbosity(verbose);
+    if (seed != null && !rehearse) {
+      throw new UserErrorException(TalkMsg.SEED_NEEDS_REHEARSE);
+    }
     if (export != null) {
       return export(export);
+    }
+    if (rehearse) {
+      return rehearse();
     }
     if (list) {
       return list();
@@ -89,27 +110,62 @@ final class PresentCommand extends BaseCommand {
   }
 
   private int export(String file) throws UserErrorException, BadScenarioException {
+    if (rehearse) {
+      throw new UserErrorException(ExportMsg.NOT_WITH, "--export", "--rehearse");
+    }
+    return new TalkExport(context, loadFor("--export"))
+        .writeTo(file, anySeed(), theme == null ? ThemeChoice.LIGHT : theme);
+  }
+
+  private int rehearse() throws UserErrorException, BadScenarioException {
+    Demo demo = loadFor("--rehearse");
+    try {
+      TalkRehearsal rehearsal =
+          TalkRehearsal.of(demo, seed == null ? anySeed() : seed, context.clusters());
+      Messages names = messages.forSystem(demo.cluster().apply(0).system());
+      rehearsal.lines().forEach(line -> terminal.out().println(PlainLine.of(names.format(line))));
+      return rehearsal.failures().isEmpty() ? ExitCode.HOLDS : ExitCode.BROKEN;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The talk for an option that plays all of it without a window. */
+  private Demo loadFor(String option) throws UserErrorException, BadScenarioException {
     if (list || auto || from != null) {
       throw new UserErrorException(
-          ExportMsg.NOT_WITH, list ? "--list" : auto ? "--auto" : "--from");
+          ExportMsg.NOT_WITH, option, list ? "--list" : auto ? "--auto" : "--from");
     }
     if (demoArgument.isEmpty()) {
-      throw new UserErrorException(ExportMsg.NEEDS_NAME);
+      throw new UserErrorException(ExportMsg.NEEDS_NAME, option);
     }
-    return new TalkExport(context, load())
-        .writeTo(file, anySeed(), theme == null ? ThemeChoice.LIGHT : theme);
+    return load();
   }
 
   private int list() throws UserErrorException, BadScenarioException {
     if (demoArgument.isEmpty()) {
-      print(shipped());
+      print(shipped().stream().map(demo -> row(demo.id(), demo)).toList());
+      List<List<String>> rows = new ArrayList<>();
+      for (Path own : ownTalks()) {
+        DemoFiles.open(
+            own,
+            demo -> rows.add(row(TalkLibrary.nameOf(own), demo)),
+            problem -> terminal.err().println(PlainLine.of(messages.format(problem))));
+      }
+      if (!rows.isEmpty()) {
+        terminal.out().println();
+        terminal.out().println(messages.get(TalkMsg.OWN_TALKS));
+        print(rows);
+      }
       return ExitCode.HOLDS;
     }
     WrittenFile file = find();
     if (!new FileChecker(terminal, messages).check(file, FileKind.DEMONSTRATION)) {
       return ExitCode.USAGE;
     }
-    print(List.of(DemoFiles.parse(file.name(), file.text())));
+    Demo demo = DemoFiles.parse(file.name(), file.text());
+    print(List.of(row(demo.id(), demo)));
     return ExitCode.HOLDS;
   }
 
@@ -118,7 +174,17 @@ final class PresentCommand extends BaseCommand {
     Demo demo = DemoFiles.parse(file.name(), file.textOf(FileKind.DEMONSTRATION));
     new FileChecker(terminal, messages)
         .warn(file, FileKind.DEMONSTRATION, FileChecker.Options.NONE);
-    return demo;
+    Path path = file.path();
+    Demo located = path == null ? demo : demo.withFile(path);
+    Optional<Text> problem = SlidePictures.findProblem(located);
+    if (problem.isPresent()) {
+      throw new UserErrorException(DeploymentMsg.PLAIN, problem.get());
+    }
+    return located;
+  }
+
+  private static List<Path> ownTalks() {
+    return new TalkLibrary(UserDirectories.ofCurrentUser().data()).files();
   }
 
   private static List<Demo> shipped() {
@@ -127,22 +193,28 @@ final class PresentCommand extends BaseCommand {
         .toList();
   }
 
-  private void print(List<Demo> demos) {
-    List<List<String>> rows =
-        demos.stream()
-            .map(demo ->
-                List.of(
-                    PlainLine.of(demo.id()),
-                    messages.get(CliMsg.PRESENT_MINUTES, demo.minutes()),
-                    PlainLine.of(demo.title().in(messages.language()))))
-            .toList();
+  private List<String> row(String name, Demo demo) {
+    return List.of(
+        PlainLine.of(name),
+        messages.get(CliMsg.PRESENT_MINUTES, demo.minutes()),
+        PlainLine.of(demo.title().in(messages.language())));
+  }
+
+  private void print(List<List<String>> rows) {
     Columns.formatTable(rows, column -> false)
         .forEach(line -> terminal.out().println(line.strip()));
   }
 
-  /** Looks in the file system first, then among the shipped demonstrations and incidents. */
+  /** Looks in the file system first, then among the shipped talks, and then among the user's. */
   private WrittenFile find() throws UserErrorException, BadScenarioException {
+    Optional<WrittenFile> shipped = WrittenFile.shipped(FileKind.DEMONSTRATION, demoArgument);
     Optional<Path> file = PathArgument.find(demoArgument, List.of(".json"));
+    if (file.isEmpty() && shipped.isEmpty()) {
+      file =
+          ownTalks().stream()
+              .filter(own -> TalkLibrary.nameOf(own).equalsIgnoreCase(demoArgument))
+              .findFirst();
+    }
     if (file.isPresent()) {
       try {
         return WrittenFile.read(file.get());
@@ -150,7 +222,6 @@ final class PresentCommand extends BaseCommand {
         throw UserErrorException.cannotRead(demoArgument, e);
       }
     }
-    Optional<WrittenFile> shipped = WrittenFile.shipped(FileKind.DEMONSTRATION, demoArgument);
     if (shipped.isPresent()) {
       return shipped.get();
     }

@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,7 +58,8 @@ class PresentCommandTest extends ConsoleCommandTest {
   @Test
   void listNamesEachWithItsLength() {
     assertThat(execute("present", "--list", "--lang", "en")).isZero();
-    assertThat(out.toString().lines())
+    assertThat(out.toString().lines().takeWhile(line -> !line.isEmpty()))
+        .as("before the user's own talks")
         .hasSize(19)
         .allMatch(line -> line.matches("[a-z-]+ +\\d min +\\S.*"));
     assertThat(opened).isEmpty();
@@ -80,6 +82,37 @@ class PresentCommandTest extends ConsoleCommandTest {
     assertThat(execute("present", file.toString(), "--lang", "en")).isEqualTo(2);
     assertThat(execute("present", "a-leder-dies", "--lang", "en")).isEqualTo(2);
     assertThat(err.toString()).contains("talk.json:2:", "Did you mean a-leader-dies?");
+    assertThat(opened).isEmpty();
+  }
+
+  @Test
+  @Tag("integration")
+  void rehearsalExitsWithOneAndNamesThePart() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("talk.json"),
+            OWN.replace("}]", ", \"until\": \"service-down\", \"atMostMs\": 2000}]"));
+
+    CommandRun run =
+        CommandRun.of("present", file.toString(), "--rehearse", "--seed", "4", "--lang", "en");
+
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(run.output())
+        .contains("Part 1, seed 4", "“service-down” did not come", "still has a quorum");
+  }
+
+  @Test
+  void pictureOutsideTheFolderOpensNoWindow() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("talk.json"),
+            OWN.replace("}]", ", \"slide\": {\"picture\": \"../a.png\"}}]"));
+
+    assertThat(execute("present", file.toString(), "--lang", "en")).isEqualTo(2);
+    assertThat(execute("check", file.toString(), "--lang", "en")).isEqualTo(2);
+
+    assertThat(err.toString())
+        .contains("Part 1: the picture “../a.png” is outside", "talk.json:2:11: the picture");
     assertThat(opened).isEmpty();
   }
 }

@@ -550,9 +550,13 @@ abstract class GuiTest {
   }
 
   void await(String what, BooleanSupplier condition) {
+    await(what, PATIENCE, condition);
+  }
+
+  void await(String what, Duration limit, BooleanSupplier condition) {
     try {
       org.awaitility.Awaitility.await(what)
-          .atMost(PATIENCE)
+          .atMost(limit)
           .pollDelay(Duration.ZERO)
           .pollInterval(GLANCE)
           .until(() -> onFx(() -> isTrueOfWhatIsThere(condition)));

@@ -54,7 +54,8 @@ abstract class WholeWindowTest extends GuiTest {
     drills.setOnLead(this::depart);
     WindowRole.OtherClusters others =
         new WindowRole.OtherClusters(_ -> depart(), _ -> depart(), null);
-    setup = new WindowSetup(new WindowRole.Operator(drills, others), null, createClass(drills));
+    setup =
+        new WindowSetup(new WindowRole.Operator(drills, others), null, createClass(drills), null);
     open(cluster, width, height);
     onFx(() -> keepClassOnLoopback(stage().getScene()));
     await("a leader", () -> state().service().leaderReady());

@@ -25,7 +25,8 @@ public record Target(List<Selector> selectors) {
           ByRole.MAJORITY,
           ByRole.ALL);
   static final Set<ByRole> DOWN =
-      Sets.immutableEnumSet(ByRole.KILLED, ByRole.STOPPED, ByRole.ALL_STOPPED, ByRole.QUARANTINED);
+      Sets.immutableEnumSet(
+          ByRole.KILLED, ByRole.ONE_KILLED, ByRole.STOPPED, ByRole.ALL_STOPPED, ByRole.QUARANTINED);
 
   private static final Set<Selector> STATES =
       ImmutableSet.of(
@@ -98,6 +99,8 @@ public record Target(List<Selector> selectors) {
     ALL,
     /** Every node that was killed and not started since. */
     KILLED,
+    /** The first of those. */
+    ONE_KILLED,
     /** Every node that was stopped gracefully and not started since. */
     STOPPED,
     /** Every node that was killed or stopped gracefully. */

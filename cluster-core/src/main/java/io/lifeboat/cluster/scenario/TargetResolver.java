@@ -109,6 +109,7 @@ public final class TargetResolver {
       case MAJORITY -> choose(TargetRole.MAJORITY, running);
       case ALL -> choose(TargetRole.ALL, running);
       case KILLED -> without(picture.with(NodeStatus.KILLED), gone);
+      case ONE_KILLED -> without(picture.with(NodeStatus.KILLED), gone).stream().limit(1).toList();
       case STOPPED -> without(picture.with(NodeStatus.STOPPED), gone);
       case ALL_STOPPED -> {
         List<NodeId> ended = new ArrayList<>(picture.with(NodeStatus.KILLED));

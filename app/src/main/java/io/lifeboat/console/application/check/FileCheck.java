@@ -17,6 +17,7 @@ import io.lifeboat.console.application.text.SiteMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoParser;
+import io.lifeboat.console.application.training.demo.SlidePictures;
 import io.lifeboat.console.application.training.drill.file.Drill;
 import io.lifeboat.console.application.training.drill.file.DrillFiles;
 import io.lifeboat.console.application.training.drill.file.DrillParser;
@@ -24,13 +25,15 @@ import io.lifeboat.console.application.training.incident.Incident;
 import io.lifeboat.console.application.training.incident.IncidentParser;
 import io.lifeboat.console.application.training.rehearsal.CureParser;
 import io.lifeboat.console.application.training.rehearsal.CureStep;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The check of one file. It reads the file with the parser of a run, and then asks the rules that
- * would refuse its steps. It starts nothing, and looks neither at other files nor at this machine.
+ * would refuse its steps. It starts nothing, and its diagnostics depend neither on other files nor
+ * on this machine.
  */
 public final class FileCheck {
   private final Located document;
@@ -150,6 +153,20 @@ public final class FileCheck {
   public Mistakes.Position positionOf(Property<?> field) {
     Located cluster = drill == null ? document : valueOf(document, DrillParser.CLUSTER);
     return ObjectReader.positionOf(valueOf(cluster, field).place());
+  }
+
+  /** Why the pictures of a demonstration in this file cannot be shown. */
+  public List<Diagnostic> checkPictures(Path file) {
+    return demo().stream()
+        .flatMap(it -> it.parts().stream())
+        .flatMap(part ->
+            mistakes
+                .positionOf(part)
+                .flatMap(at ->
+                    SlidePictures.findProblem(file, part)
+                        .map(problem -> new Diagnostic(at, true, problem)))
+                .stream())
+        .toList();
   }
 
   /** Whether the file has this field of the cluster. */

@@ -205,6 +205,17 @@ public final class HealingProcedure {
   }
 
   /** Whether everything is back to normal or the remaining steps were abandoned. */
+  /** Whether this command is one that it has asked for. */
+  public boolean hasGiven(Command command) {
+    return attempted.contains(command)
+        || given.stream().anyMatch(each -> each.command().equals(command));
+  }
+
+  /** What there is to heal, such as a node that is down. */
+  public static List<Text> describeDeviations(ConsoleState state) {
+    return HealingFormatter.describeRemaining(Deviation.of(state, ""));
+  }
+
   public boolean isFinished() {
     return finishedMicros != Long.MAX_VALUE;
   }

@@ -48,6 +48,7 @@ public record FileChecker(Terminal terminal, Messages messages) {
     List<Diagnostic> diagnostics = new ArrayList<>(check.diagnostics());
     if (diagnostics.stream().noneMatch(Diagnostic::isError)) {
       findMissingProgram(check).ifPresent(diagnostics::add);
+      Optional.ofNullable(file.path()).map(check::checkPictures).ifPresent(diagnostics::addAll);
     }
     PolicySource policy = null;
     try {

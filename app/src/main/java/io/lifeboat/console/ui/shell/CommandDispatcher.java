@@ -101,6 +101,7 @@ final class CommandDispatcher {
         stage.presentation,
         stageKeys,
         this::savePicture,
+        () -> run(ShellCommand.EDIT_TALK),
         this::stageCover,
         context.i18n(),
         context.appearance());
@@ -128,6 +129,7 @@ final class CommandDispatcher {
       case TOUR -> role.canRunDemos();
       case STEP -> role.canInjectFaults();
       case SPEAKER_VIEW, SWAP_SCREENS -> speaker != null;
+      case EDIT_TALK -> stage.menu.ownTalks().isPresent();
       default -> true;
     };
   }
@@ -169,6 +171,7 @@ final class CommandDispatcher {
       case REPLAY_SLOWLY -> stage.presentation.replayInSlowMotion();
       case SPEAKER_VIEW -> withSpeaker(SpeakerWindow::toggle);
       case SWAP_SCREENS -> withSpeaker(this::swapScreens);
+      case EDIT_TALK -> stage.menu.ownTalks().ifPresent(OwnTalks::editOrRecord);
       case SAVE_PICTURE -> savePicture();
       case FULL_SCREEN -> {
         if (root.getScene().getWindow() instanceof Stage window) {

@@ -12,6 +12,7 @@ import io.lifeboat.console.application.text.DrillMsg;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.ReplayMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.authoring.TalkStudio;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.application.training.drill.play.DrillController;
@@ -190,6 +191,11 @@ public final class ConsoleWindow implements Navigator {
             () -> panels.registry().parts(display.shown()),
             new TourHost(this::openForTour, presentation::isReplaying, actions::submitStep));
     stageMenu = new StageMenu(context, overlays, services.files(), role.otherClusters());
+    TalkStudio talks = setup.talks();
+    if (talks != null && role.canRunDemos()) {
+      stageMenu.offerOwnTalks(open ->
+          new OwnTalks(context, overlays, files, presentation, talks, healing::isStep, open));
+    }
     panels.dock().events().setOnGlossaryLookup(help::openTerm);
     panels.drills().ifPresent(this::connectDrills);
     classBanner =
@@ -562,6 +568,7 @@ public final class ConsoleWindow implements Navigator {
         presentation.replayIndicator(),
         now);
     presentation.show(shown, headline, now);
+    stageMenu.ownTalks().ifPresent(talks -> talks.show(headline.sentence(), now));
     commands.onDrawn();
     footer.show(display.latest());
     isSimulated.set(display.latest().run().simulated());

@@ -12,7 +12,9 @@ import io.lifeboat.console.ui.kit.search.PaletteEntry;
 import io.lifeboat.console.ui.stage.StageChooser;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The ways onto the stage: the chooser, and the demonstrations in the palette. */
@@ -24,6 +26,7 @@ final class StageMenu {
   private @Nullable Consumer<Demo> demonstrate;
   private final @Nullable Demo interrupted;
   private @Nullable StageChooser chooser;
+  private @Nullable OwnTalks ownTalks;
 
   /** Offers demonstrations if the window can open other clusters. */
   StageMenu(
@@ -44,6 +47,15 @@ final class StageMenu {
     demonstrate = open;
   }
 
+  /** Lets the user make talks, which are opened as the other demonstrations are. */
+  void offerOwnTalks(Function<Consumer<Demo>, OwnTalks> create) {
+    ownTalks = create.apply(demo -> Objects.requireNonNull(demonstrate).accept(demo));
+  }
+
+  Optional<OwnTalks> ownTalks() {
+    return demonstrate == null ? Optional.empty() : Optional.ofNullable(ownTalks);
+  }
+
   /** Leaves the stage, or asks what to show on it if there is a choice. */
   void toggle() {
     Consumer<Demo> open = demonstrate;
@@ -55,14 +67,16 @@ final class StageMenu {
     Demo left = interrupted;
     StageChooser.Resume resume =
         left == null ? null : new StageChooser.Resume(left, () -> open.accept(left));
-    show(new StageChooser(i18n, files, this::openFreeStage, resume, open, overlays::close));
+    show(
+        new StageChooser(
+            i18n, files, ownTalks, this::openFreeStage, resume, open, overlays::close));
   }
 
   /** Asks over the stage whether to go on, so that one stray key does not end a talk. */
   void askDuring(Talk talk) {
     StageChooser.Resume resume = new StageChooser.Resume(talk.bookmark(), overlays::close);
     Consumer<Demo> open = Objects.requireNonNull(demonstrate);
-    show(new StageChooser(i18n, files, null, resume, open, this::leaveStage));
+    show(new StageChooser(i18n, files, ownTalks, null, resume, open, this::leaveStage));
   }
 
   /** Whether the chooser is open over a talk. */

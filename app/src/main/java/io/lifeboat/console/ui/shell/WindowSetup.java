@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.http.HttpGateway;
+import io.lifeboat.console.application.training.authoring.TalkStudio;
 import io.lifeboat.console.ui.pages.classroom.ClassControllers;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param classroom null in a window without the Class page
  */
 public record WindowSetup(
-    WindowRole role, @Nullable HttpGateway http, @Nullable ClassControllers classroom) {
+    WindowRole role,
+    @Nullable HttpGateway http,
+    @Nullable ClassControllers classroom,
+    @Nullable TalkStudio talks) {
   public static WindowSetup of(WindowRole role) {
-    return new WindowSetup(role, null, null);
+    return new WindowSetup(role, null, null, null);
   }
 }

@@ -90,7 +90,7 @@ public final class Presentation {
     display.presentingProperty().addListener((o, was, is) -> setPresenting(is));
     display.frozenProperty().addListener((o, was, is) -> replay.stop());
     display.addPickListener(this::onNodePicked);
-    actions.setOnSubmitted(command ->
+    actions.addOnSubmitted(command ->
         talk().ifPresent(it -> it.onSpeakerCommand(command).forEach(actions::submitStep)));
   }
 
@@ -113,6 +113,15 @@ public final class Presentation {
     return pictures;
   }
 
+  public StagePicture picture() {
+    return pictures.picture();
+  }
+
+  /** Adds a control next to the caption. */
+  public void addControl(Node control) {
+    caption.getChildren().add(control);
+  }
+
   /** Interrupts a demonstration, so that the speaker can act. If that is not possible, says so. */
   public boolean requireFreeStage() {
     boolean isFree = talk == null || talk.improvise();
@@ -129,7 +138,7 @@ public final class Presentation {
     return talk != null && talk.phase() != Talk.Phase.IMPROVISING;
   }
 
-  boolean isActive() {
+  public boolean isActive() {
     return display.presentingProperty().get();
   }
 
@@ -149,6 +158,7 @@ public final class Presentation {
       host.stage().setRight(null);
       host.stage().setTop(null);
       pictures.setInteractive(true);
+      pictures.setSlide(null, null);
     }
   }
 
@@ -305,6 +315,9 @@ public final class Presentation {
     }
     Talk scripted = isScripted() ? talk : null;
     pictures.setInteractive(scripted == null);
+    pictures.setSlide(
+        scripted == null ? null : scripted.run().part().slide(),
+        scripted == null ? null : scripted.demo().file());
     Labels.setShown(clock, scripted == null && !actions.isRecording());
     clock.show();
     pictures.show(shown, talk().flatMap(Talk::earlierFigures).orElse(null));

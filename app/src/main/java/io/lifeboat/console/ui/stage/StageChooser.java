@@ -1,6 +1,10 @@
 package io.lifeboat.console.ui.stage;
 
+import io.lifeboat.console.application.text.MessageKey;
+import io.lifeboat.console.application.text.TalkMsg;
 import io.lifeboat.console.application.text.Text;
+import io.lifeboat.console.application.training.authoring.TalkDocument;
+import io.lifeboat.console.application.training.authoring.TalkLibrary;
 import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.incident.BuiltInIncidents;
@@ -13,13 +17,16 @@ import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.i18n.PresentMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.FlowPane;
@@ -44,6 +51,19 @@ public final class StageChooser extends StackPane {
    */
   public record Resume(Demo demo, Runnable action) {}
 
+  /** What the chooser does with a speaker's own talks. */
+  public interface OwnTalks {
+    List<TalkDocument> documents();
+
+    /** Starts to record on the free stage. */
+    void record();
+
+    /** Edits a copy of this demonstration. */
+    void copy(Demo shipped);
+
+    void edit(Path file);
+  }
+
   /**
    * Creates the chooser.
    *
@@ -52,6 +72,7 @@ public final class StageChooser extends StackPane {
   public StageChooser(
       I18n i18n,
       FilePicker files,
+      @Nullable OwnTalks own,
       @Nullable Runnable freeStage,
       @Nullable Resume resume,
       Consumer<Demo> demonstrate,
@@ -71,10 +92,31 @@ public final class StageChooser extends StackPane {
               i18n.text(PresentMsg.FREE_STAGE),
               i18n.text(PresentMsg.FREE_STAGE_MEANS),
               freeStage));
-      left.getChildren().add(column(PresentMsg.OWN_CLUSTER, List.of(first.getLast())));
+      VBox cluster = column(PresentMsg.OWN_CLUSTER, List.of(first.getLast()));
+      if (own != null) {
+        cluster
+            .getChildren()
+            .add(
+                choice(
+                    "present-record",
+                    i18n.text(TalkMsg.RECORD),
+                    i18n.text(TalkMsg.RECORD_MEANS),
+                    () -> {
+                      freeStage.run();
+                      own.record();
+                    }));
+      }
+      left.getChildren().add(cluster);
+    }
+    List<Node> talks =
+        own == null ? List.of() : own.documents().stream().map(talk -> ownRow(talk, own)).toList();
+    if (!talks.isEmpty()) {
+      left.getChildren().add(column(TalkMsg.OWN_TALKS, talks));
     }
     VBox demos =
-        column(PresentMsg.DEMONSTRATIONS, BuiltInDemos.all().stream().map(this::choice).toList());
+        column(
+            PresentMsg.DEMONSTRATIONS,
+            BuiltInDemos.all().stream().map(demo -> shippedRow(demo, own)).toList());
     demos
         .getChildren()
         .add(choice("present-file", i18n.text(PresentMsg.OPEN_FILE), "", () -> openFile(files)));
@@ -150,7 +192,38 @@ public final class StageChooser extends StackPane {
     return column;
   }
 
-  private VBox column(PresentMsg heading, List<Button> choices) {
+  private Node shippedRow(Demo demo, @Nullable OwnTalks own) {
+    return own == null
+        ? choice(demo)
+        : row(choice(demo), TalkMsg.COPY, TalkMsg.COPY_MEANS, () -> own.copy(demo));
+  }
+
+  /** A talk with a mistake opens in the editor, which says what it is. */
+  private Node ownRow(TalkDocument talk, OwnTalks own) {
+    String name = TalkLibrary.nameOf(talk.file());
+    Runnable edit = () -> own.edit(talk.file());
+    Button choice =
+        talk.demo()
+            .filter(_ -> talk.problem().isEmpty())
+            .map(demo ->
+                choice(
+                    "present-own-" + name,
+                    demo.title().in(i18n.language()),
+                    i18n.text(PresentMsg.MINUTES, demo.minutes()),
+                    () -> DemoFiles.open(talk.file(), this::start, this::showProblem)))
+            .orElseGet(
+                () -> choice("present-own-" + name, name, i18n.text(TalkMsg.HAS_MISTAKE), edit));
+    choice.setTooltip(new Tooltip(talk.file().toString()));
+    return row(choice, TalkMsg.EDIT, TalkMsg.EDIT_MEANS, edit);
+  }
+
+  private Node row(Button choice, TalkMsg verb, TalkMsg meaning, Runnable action) {
+    Button second = Buttons.of(choice.getId() + "-" + verb.key(), i18n.bind(verb), action, "flat");
+    second.setAccessibleText(i18n.text(meaning, choice.getText()));
+    return Boxes.centredRow(3, Boxes.stretched(choice), Boxes.uncut(second));
+  }
+
+  private VBox column(MessageKey heading, List<? extends Node> choices) {
     VBox column = new VBox(3, Labels.of(i18n.text(heading), "panel-heading"));
     column.getChildren().addAll(choices);
     return column;

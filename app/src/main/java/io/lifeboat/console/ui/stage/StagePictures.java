@@ -5,6 +5,7 @@ import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.training.demo.DemoMetrics;
 import io.lifeboat.console.application.training.demo.Measure;
 import io.lifeboat.console.application.training.demo.StagePicture;
+import io.lifeboat.console.application.training.demo.StageSlide;
 import io.lifeboat.console.application.training.demo.TalkFigures;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.control.Boxes;
@@ -16,6 +17,7 @@ import io.lifeboat.console.ui.pages.data.log.SlotsPanel;
 import io.lifeboat.console.ui.pages.data.replicas.ReplicasPicture;
 import io.lifeboat.console.ui.pages.degradation.SwitchedTraffic;
 import io.lifeboat.console.ui.pages.degradation.traffic.StreamsPicture;
+import java.nio.file.Path;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
@@ -38,11 +40,14 @@ final class StagePictures {
   private boolean isInteractive = true;
   private boolean hasSlots;
   private final Lazy<SwitchedTraffic> traffic;
+  private final Lazy<SlideView> slideView;
   private StagePicture picture = StagePicture.RING;
+  private boolean showsSlide;
 
   StagePictures(ViewContext context, PresentationHost host) {
     I18n i18n = context.i18n();
     this.host = host;
+    slideView = new Lazy<>(() -> fitText(new SlideView(i18n), WHOLE));
     figures = new Lazy<>(() -> new FigureColumn(i18n, context.appearance()));
     slots = new Lazy<>(() -> nextToRing(new SlotsPanel(i18n)));
     oneGrid = new Lazy<>(() -> fitText(Boxes.styled(new SlotsPanel(i18n), "stage-grid"), ONE_GRID));
@@ -75,14 +80,24 @@ final class StagePictures {
     putIntoWindow();
   }
 
+  /** Covers the picture with a slide of the talk in this file, or uncovers it. */
+  void setSlide(@Nullable StageSlide slide, @Nullable Path talk) {
+    showsSlide = slide != null;
+    if (slide != null) {
+      slideView.get().show(slide, talk);
+    }
+  }
+
   private void putIntoWindow() {
     host.showPicture(
-        switch (picture) {
-          case RING, LOG -> null;
-          case SLOTS, TAKEOVER -> hasSlots ? oneGrid.get() : null;
-          case REPLICAS -> notedReplicas.get();
-          case TRAFFIC -> isInteractive ? traffic.get() : streams.get();
-        });
+        showsSlide
+            ? slideView.get()
+            : switch (picture) {
+              case RING, LOG -> null;
+              case SLOTS, TAKEOVER -> hasSlots ? oneGrid.get() : null;
+              case REPLICAS -> notedReplicas.get();
+              case TRAFFIC -> isInteractive ? traffic.get() : streams.get();
+            });
   }
 
   /** In a demonstration, the pictures take no clicks, and the traffic has no switches. */
@@ -92,11 +107,12 @@ final class StagePictures {
   }
 
   boolean showsRing() {
-    return switch (picture) {
-      case RING, LOG -> true;
-      case SLOTS, TAKEOVER -> !hasSlots;
-      case REPLICAS, TRAFFIC -> false;
-    };
+    return !showsSlide
+        && switch (picture) {
+          case RING, LOG -> true;
+          case SLOTS, TAKEOVER -> !hasSlots;
+          case REPLICAS, TRAFFIC -> false;
+        };
   }
 
   /** Whether the figures next to the ring include this one. */
@@ -112,7 +128,9 @@ final class StagePictures {
   void show(ConsoleState state, @Nullable TalkFigures earlier) {
     hasSlots = state.run().algorithm() == Algorithm.PAXOS;
     putIntoWindow(); // A command of the palette may have opened a page.
-    if (picture == StagePicture.REPLICAS) {
+    if (showsSlide) {
+      host.stage().setRight(null);
+    } else if (picture == StagePicture.REPLICAS) {
       replicasNote.setVisible(
           state.workload().enabled()
               && state.workload().writePercent() > 0

@@ -3,6 +3,8 @@ package io.lifeboat.console.application.training.demo;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.scenario.Step;
 import io.lifeboat.console.application.text.BilingualText;
+import io.lifeboat.console.application.text.CommandMsg;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param minutes the approximate duration if it advances by itself
  * @param cluster creates the configuration of its cluster from a seed
  * @param start where the talk starts or goes on
+ * @param file null for one that comes with Lifeboat
  */
 public record Demo(
     String id,
@@ -26,7 +29,8 @@ public record Demo(
     List<Part> parts,
     LongFunction<ClusterConfig> cluster,
     Mode mode,
-    TalkPosition start) {
+    TalkPosition start,
+    @Nullable Path file) {
 
   /** The placeholders of a caption. Their values follow the cluster while it is shown. */
   public static final String LEADER = "{leader}";
@@ -56,11 +60,15 @@ public record Demo(
   }
 
   public Demo withAuto(boolean auto) {
-    return new Demo(id, title, minutes, parts, cluster, auto ? Mode.BOOTH : Mode.TALK, start);
+    return new Demo(id, title, minutes, parts, cluster, auto ? Mode.BOOTH : Mode.TALK, start, file);
   }
 
   public Demo at(TalkPosition position) {
-    return new Demo(id, title, minutes, parts, cluster, mode, position);
+    return new Demo(id, title, minutes, parts, cluster, mode, position, file);
+  }
+
+  public Demo withFile(Path source) {
+    return new Demo(id, title, minutes, parts, cluster, mode, start, source.toAbsolutePath());
   }
 
   /**
@@ -73,7 +81,7 @@ public record Demo(
     if (first > 1) {
       shown.set(0, part(first).withSetup());
     }
-    return new Demo(id, name, minutesOf(shown), shown, cluster, Mode.SHOW_ME, start).from(1);
+    return new Demo(id, name, minutesOf(shown), shown, cluster, Mode.SHOW_ME, start, file).from(1);
   }
 
   /** About how long these parts take if they advance by themselves. */
@@ -115,6 +123,8 @@ public record Demo(
   /**
    * One caption with its steps.
    *
+   * @param slide what is shown in place of that picture, or null
+   * @param heals whether it does what <i>Heal all</i> does, before its steps
    * @param steps with their times counted from the start of the part
    * @param until the condition to wait for after the steps
    * @param atMostMs the timeout after the last step's time, after which the audience is notified
@@ -129,6 +139,8 @@ public record Demo(
   public record Part(
       BilingualText say,
       StagePicture show,
+      @Nullable StageSlide slide,
+      boolean heals,
       List<Step> steps,
       Condition until,
       long atMostMs,
@@ -154,6 +166,8 @@ public record Demo(
       return new Part(
           say,
           show,
+          slide,
+          heals,
           all,
           until,
           atMostMs,
@@ -164,6 +178,19 @@ public record Demo(
           chapter,
           figure,
           lesson);
+    }
+
+    /** Whether it acts on the cluster. */
+    public boolean acts() {
+      return heals || !steps.isEmpty();
+    }
+
+    /** What it does, as arguments for a message. */
+    public List<Object> actions() {
+      return Stream.concat(
+              Stream.<Object>ofNullable(heals ? CommandMsg.DO_HEAL_ALL : null),
+              steps.stream().map(StepText::of))
+          .toList();
     }
 
     public long lastStepMs() {

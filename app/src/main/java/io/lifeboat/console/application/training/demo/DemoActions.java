@@ -22,11 +22,13 @@ import io.lifeboat.cluster.storage.keyvalue.RecordedValue;
 import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.command.Availability;
 import io.lifeboat.console.application.command.CommandService;
+import io.lifeboat.console.application.healing.HealingProcedure;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.InjectedFault;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.ObservedNode;
 import io.lifeboat.console.application.text.CheckMsg;
+import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.drill.play.StepExecutor;
@@ -55,6 +57,7 @@ final class DemoActions implements StepRunner.Script {
   private List<Step> steps = List.of();
   private StepRunner runner = new StepRunner(0, this);
   private int part;
+  private @Nullable HealingProcedure healing;
   private @Nullable Text failure;
   private @Nullable Text obstacle;
 
@@ -110,12 +113,14 @@ final class DemoActions implements StepRunner.Script {
   }
 
   /** Schedules a part's steps. Those of the previous part have finished or were dropped. */
-  void enqueue(int number, List<Step> next) {
+  void enqueue(int number, Demo.Part next, ConsoleState current) {
+    healing =
+        next.heals() ? new HealingProcedure(current, "", false, DemoActions::isPossible, 0) : null;
     part = number;
     failure = null;
     obstacle = null;
     roles = new StepExecutor.ResolvedRoles(List.of());
-    steps = next;
+    steps = next.steps();
     runner = new StepRunner(steps.size(), this);
   }
 
@@ -126,7 +131,7 @@ final class DemoActions implements StepRunner.Script {
 
   /** Whether all commands have finished. */
   boolean isDone() {
-    return runner.isDone() && pending.isEmpty();
+    return healing == null && runner.isDone() && pending.isEmpty();
   }
 
   /** Why a step of this part has failed or cannot go on; null if all is well. */
@@ -136,6 +141,7 @@ final class DemoActions implements StepRunner.Script {
 
   /** Drops the remaining actions and stops waiting after a timeout. */
   void abort() {
+    healing = null;
     runner.abort();
     pending.clear();
   }
@@ -143,12 +149,30 @@ final class DemoActions implements StepRunner.Script {
   /** The commands to submit now; empty while one is running. */
   List<Command> next(ConsoleState current, long passedMs) {
     state = current;
+    if (healing != null) {
+      return heal(healing, passedMs);
+    }
     due.clear();
     pending.forEach(this::noteOutcome);
     pending.removeIf(command -> command.hasEnded(state));
     pending.replaceAll(this::repeatIfDue);
     runner.advance(TimeUnit.MILLISECONDS.toNanos(passedMs));
     return List.copyOf(due);
+  }
+
+  private List<Command> heal(HealingProcedure procedure, long passedMs) {
+    List<Command> commands = procedure.nextCommands(state, TimeUnit.MILLISECONDS.toNanos(passedMs));
+    if (procedure.isFinished()) {
+      healing = null;
+      if (!HealingProcedure.describeDeviations(state).isEmpty()) {
+        failure = Text.of(CheckMsg.STEP_FAILED, CommandMsg.DO_HEAL_ALL, procedure.report(state));
+      }
+    }
+    return commands;
+  }
+
+  private static boolean isPossible(Command command, ConsoleState state) {
+    return CommandService.checkWithAllRights(command, state).isAllowed();
   }
 
   private PendingCommand repeatIfDue(PendingCommand last) {

@@ -8,6 +8,7 @@ import io.lifeboat.cluster.format.Property;
 import io.lifeboat.cluster.format.Shape;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.PolicyLanguage;
+import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.SystemDescription;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.model.WorkloadSettings;
@@ -38,9 +39,9 @@ public final class DemoParser {
   private static final int MAX_PARTS = 100;
   private static final int MAX_STEPS = 10;
   private static final int MAX_TITLE_CHARS = 80;
-  private static final int MAX_CAPTION_CHARS = 300;
+  public static final int MAX_CAPTION_CHARS = 300;
   private static final int MAX_NOTES_CHARS = 600;
-  private static final int MAX_CHAPTER_CHARS = 30;
+  public static final int MAX_CHAPTER_CHARS = 30;
   private static final int MAX_LESSON_CHARS = 100;
   private static final long MAX_MS = 120_000;
   private static final long HOUR_MS = 3_600_000;
@@ -50,6 +51,7 @@ public final class DemoParser {
   private static final Shape.Tagged STEP = StepKinds.BY_HAND.without("stage-step", REVERT);
   private static final Property<Shape.ListOf> STEPS =
       Property.list("do", STEP, 1, MAX_STEPS, FileError.STEPS).optional();
+  private static final Property<Shape.Flag> HEAL = Property.flag("heal", false);
   private static final Property<Shape.Obj> NOTES =
       BilingualText.property("notes", MAX_NOTES_CHARS).optional();
   private static final Property<Shape.Obj> CHAPTER =
@@ -72,6 +74,8 @@ public final class DemoParser {
           FileError.A_PART.of(),
           SAY,
           StagePicture.FIELD,
+          StageSlide.FIELD,
+          HEAL,
           STEPS,
           UNTIL,
           AT_MOST,
@@ -87,6 +91,8 @@ public final class DemoParser {
       Property.text("id", FileError.A_NAME.of(), 60).optional();
   private static final Property<Shape.Obj> TITLE = BilingualText.property("title", MAX_TITLE_CHARS);
   private static final Property<Shape.Whole> MINUTES = Property.whole("minutes", 1, 60).optional();
+  private static final Property<Shape.Words<ToleranceLevel>> TOLERANCE =
+      Property.constant("tolerance", ToleranceLevel.MEDIUM);
   private static final Property<Shape.ListOf> PARTS =
       Property.list("parts", PART, 1, MAX_PARTS, FileError.PARTS);
 
@@ -99,6 +105,7 @@ public final class DemoParser {
           ClusterFields.ALGORITHM,
           ClusterFields.NODES,
           ClusterFields.SYSTEM,
+          TOLERANCE,
           PARTS);
 
   private DemoParser() {}
@@ -116,6 +123,7 @@ public final class DemoParser {
     Supplier<StepKinds.Context> contexts =
         () -> StepKinds.Context.byHand(nodes, HOUR_MS, WorkloadSettings.DEFAULT).in(system);
     Algorithm algorithm = file.word(ClusterFields.ALGORITHM);
+    ToleranceLevel tolerance = file.word(TOLERANCE);
     List<ObjectReader> written =
         file.list(PARTS).stream().map(part -> ObjectReader.of(part, PART, mistakes)).toList();
     List<ObjectReader> teaching = written.stream().filter(part -> part.has(LESSON)).toList();
@@ -138,11 +146,16 @@ public final class DemoParser {
                     ClusterConfig.electionTimeoutMsFor(system),
                     ClusterConfig.heartbeatMsFor(system))
                 .withAlgorithm(algorithm)
-                .withTolerance(ToleranceLevel.MEDIUM)
-                .withPolicy(
-                    BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA)),
+                .withTolerance(tolerance)
+                .withPolicy(policy()),
         Demo.Mode.TALK,
-        TalkPosition.TITLE);
+        TalkPosition.TITLE,
+        null);
+  }
+
+  /** The policy with which the cluster of every talk starts. */
+  public static PolicySource policy() {
+    return BuiltInPolicies.source(BuiltInPolicies.NAMES.getFirst(), PolicyLanguage.LUA);
   }
 
   private static Demo.@Nullable Chapter readChapter(
@@ -198,6 +211,8 @@ public final class DemoParser {
         new Part(
             say,
             StagePicture.read(part),
+            StageSlide.read(part),
+            part.yesOrNo(HEAL),
             steps,
             until,
             part.wholeNumber(AT_MOST),

@@ -9,6 +9,7 @@ import io.lifeboat.console.application.training.demo.Demo.Part;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ public final class DemoRun {
   /** How long a figure stays after its event, although the next part has been asked for. */
   private static final long FIGURE_NANOS = 1_000 * NANOS_PER_MS;
 
-  private final Demo demo;
+  private Demo demo;
 
   /** The number of the first part that runs on this cluster. */
   private final int firstNumber;
@@ -99,6 +100,21 @@ public final class DemoRun {
 
   public Demo demo() {
     return demo;
+  }
+
+  /** Goes on with a changed talk, unless it does something else up to the running part. */
+  boolean replaceDemo(Demo changed) {
+    boolean fits =
+        changed.cluster().apply(0).equals(demo.cluster().apply(0))
+            && changed.parts().size() >= Math.max(partIndex + 1, demo.start().part())
+            && IntStream.rangeClosed(1, partIndex + 1)
+                .allMatch(number ->
+                    changed.part(number).actions().equals(demo.part(number).actions())
+                        && changed.part(number).again() == demo.part(number).again());
+    if (fits) {
+      demo = changed.at(demo.start());
+    }
+    return fits;
   }
 
   /** The displayed part, or the first while the cluster starts. */
@@ -296,7 +312,7 @@ public final class DemoRun {
     if (partIndex + 1 >= demo.start().part() || part.inRealTime()) {
       return part.restMs() * NANOS_PER_MS;
     }
-    return part.steps().isEmpty() ? 0 : PREPARED_NANOS;
+    return part.acts() ? PREPARED_NANOS : 0;
   }
 
   private List<Command> startNextPart(ConsoleState state, long nowNanos) {
@@ -315,7 +331,7 @@ public final class DemoRun {
     hasTimedOut = false;
     awaited = WaitCondition.from(state, current().until());
     actions.enqueue(
-        partIndex + 1, (isFirst && firstNumber > 1 ? current().withSetup() : current()).steps());
+        partIndex + 1, isFirst && firstNumber > 1 ? current().withSetup() : current(), state);
     List<Command> commands = actions.next(state, 0);
     hasEventHappened = actions.isDone() && current().until() == Demo.Condition.NOTHING;
     return commands;

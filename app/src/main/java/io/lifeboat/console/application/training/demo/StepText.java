@@ -72,6 +72,7 @@ public final class StepText {
             case MAJORITY -> SpeakerMsg.ROLE_MAJORITY;
             case ALL -> SpeakerMsg.ROLE_ALL;
             case KILLED -> SpeakerMsg.ROLE_KILLED;
+            case ONE_KILLED -> SpeakerMsg.ROLE_ONE_KILLED;
             case STOPPED, ALL_STOPPED -> SpeakerMsg.ROLE_STOPPED;
             case QUARANTINED -> SpeakerMsg.ROLE_QUARANTINED;
             case FROZEN -> SpeakerMsg.ROLE_FROZEN;

@@ -38,7 +38,7 @@ public final class Talk {
   private static final long CARD_NANOS = TimeUnit.SECONDS.toNanos(15);
   private static final long VISITOR_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final Demo demo;
+  private Demo demo;
   private final DemoRun run;
   private final DemoPresenter presenter;
   private final Consumer<Demo> reopen;
@@ -159,6 +159,16 @@ public final class Talk {
   /** Whether a speaker is in the middle of it. */
   public boolean isUnfinished() {
     return !demo.isAuto() && phase != Phase.CLOSING && number() > 0;
+  }
+
+  /** Goes on with a changed talk, on a new cluster if this one has had other steps. */
+  public void replaceDemo(Demo changed) {
+    if (run.replaceDemo(changed)) {
+      demo = run.demo();
+    } else if (leavingFor == null) {
+      int number = Math.min(number(), changed.parts().size());
+      leave(number, () -> changed.at(bookmark().start()).from(number));
+    }
   }
 
   /** The demonstration that goes on from here on another cluster. */

@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  * @param committed the highest commit index at the start
  * @param staleToken the highest token of a recent stale write at the start, or -1
  */
-record WaitCondition(
+public record WaitCondition(
     Condition what, @Nullable NodeId led, long term, long committed, long staleToken) {
   private static final Set<FaultKind> LINK_FAULTS =
       EnumSet.range(FaultKind.ISOLATE, FaultKind.MESSAGE);
 
-  static WaitCondition from(ConsoleState state, Condition what) {
+  public static WaitCondition from(ConsoleState state, Condition what) {
     long committed = state.nodes().stream().mapToLong(ObservedNode::commitIndex).max().orElse(0);
     return new WaitCondition(
         what, state.service().leader(), state.service().term(), committed, staleTokenOf(state));
@@ -50,7 +50,7 @@ record WaitCondition(
   }
 
   /** Whether the condition holds. */
-  boolean isMet(ConsoleState state) {
+  public boolean isMet(ConsoleState state) {
     return switch (what) {
       case NOTHING -> true;
       case LEADER_LOST ->
@@ -95,7 +95,7 @@ record WaitCondition(
   }
 
   /** Whether the cluster is healthy enough to start. */
-  static boolean isHealthy(ConsoleState state) {
+  public static boolean isHealthy(ConsoleState state) {
     return areAllNodesRunning(state) && hasReadyLeader(state) && !state.areFaultsLocked();
   }
 

@@ -7,12 +7,14 @@ import io.lifeboat.console.application.text.HtmlPage;
 import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
+import io.lifeboat.console.application.training.demo.StageSlide;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +79,7 @@ public record TalkPage(
         yield new Section(
             number,
             part.film(),
-            Text.of(ExportMsg.PICTURE, number),
+            describePicture(number),
             part.place(),
             part.caption(),
             part.slowdown() == 0
@@ -86,6 +88,13 @@ public record TalkPage(
             part.problem() == null ? List.of() : List.of(part.problem()));
       }
     };
+  }
+
+  private Object describePicture(int number) {
+    StageSlide slide = demo.part(number).slide();
+    return slide == null || slide.title() == null
+        ? Text.of(ExportMsg.PICTURE, number)
+        : Stream.concat(Stream.of(slide.title()), slide.lines().stream()).toList();
   }
 
   private List<Text> missedParts() {

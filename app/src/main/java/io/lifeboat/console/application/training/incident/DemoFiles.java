@@ -10,6 +10,7 @@ import io.lifeboat.console.application.text.Phrases;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoParser;
+import io.lifeboat.console.application.training.demo.SlidePictures;
 import io.lifeboat.console.application.training.drill.file.DrillParser;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,24 +30,39 @@ public final class DemoFiles {
         : DemoParser.parse(file, text);
   }
 
-  private static Demo load(Path path) throws IOException, BadScenarioException {
-    try (InputStream in = Files.newInputStream(path)) {
-      return parse(
-          path.toString(),
-          SystemFiles.inline(path, JsonText.read(path.toString(), in, DemoParser.MAX_KIB)));
+  /** Reads the text of a file, which has the files of its system and its pictures next to it. */
+  public static Demo parse(Path file, String text) throws BadScenarioException {
+    return parse(file.toString(), SystemFiles.inline(file, text)).withFile(file);
+  }
+
+  public static String readText(Path file) throws IOException, BadScenarioException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return JsonText.read(file.toString(), in, DemoParser.MAX_KIB);
     }
+  }
+
+  public static Text describe(Path file, BadScenarioException e) {
+    return Text.of(
+        IncidentMsg.FILE_MISTAKE,
+        String.valueOf(file.getFileName()),
+        e.line(),
+        Phrases.toText(e.phrase()));
+  }
+
+  public static Text describe(Path file, IOException e) {
+    return Text.of(
+        IncidentMsg.FILE_UNREADABLE, String.valueOf(file.getFileName()), FileErrorText.of(e));
   }
 
   /** Passes on the demonstration, or the reason why the file is none. */
   public static void open(Path file, Consumer<Demo> onLoaded, Consumer<Text> onProblem) {
-    String name = String.valueOf(file.getFileName());
     try {
-      onLoaded.accept(load(file));
+      Demo demo = parse(file, readText(file));
+      SlidePictures.findProblem(demo).ifPresentOrElse(onProblem, () -> onLoaded.accept(demo));
     } catch (BadScenarioException e) {
-      onProblem.accept(
-          Text.of(IncidentMsg.FILE_MISTAKE, name, e.line(), Phrases.toText(e.phrase())));
+      onProblem.accept(describe(file, e));
     } catch (IOException e) {
-      onProblem.accept(Text.of(IncidentMsg.FILE_UNREADABLE, name, FileErrorText.of(e)));
+      onProblem.accept(describe(file, e));
     }
   }
 }

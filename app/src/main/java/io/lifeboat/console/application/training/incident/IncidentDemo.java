@@ -68,7 +68,8 @@ final class IncidentDemo {
                 .orElseThrow(() ->
                     new IllegalArgumentException("no policy " + drill.initialCluster().policy())),
         Demo.Mode.TALK,
-        TalkPosition.TITLE);
+        TalkPosition.TITLE,
+        null);
   }
 
   private static Demo.Part part(
@@ -76,6 +77,8 @@ final class IncidentDemo {
     return new Demo.Part(
         caption.text(),
         caption.picture(),
+        null,
+        false,
         steps,
         Demo.Condition.NOTHING,
         COMMAND_LIMIT_MS,

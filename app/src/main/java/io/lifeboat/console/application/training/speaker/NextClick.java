@@ -5,7 +5,6 @@ import io.lifeboat.console.application.text.Messages;
 import io.lifeboat.console.application.text.SpeakerMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
-import io.lifeboat.console.application.training.demo.StepText;
 import io.lifeboat.console.application.training.demo.Talk;
 import java.util.List;
 
@@ -72,12 +71,12 @@ public record NextClick(String headline, String detail) {
   }
 
   private static String effect(Demo.Part part, boolean hasRun, Messages messages) {
-    if (part.steps().isEmpty()) {
+    if (!part.acts()) {
       return part.again() == null ? "" : messages.get(SpeakerMsg.NEXT_REPLAY);
     }
     return hasRun
         ? messages.get(SpeakerMsg.NEXT_HAS_RUN)
-        : messages.get(SpeakerMsg.NEXT_STEPS, part.steps().stream().map(StepText::of).toList());
+        : messages.get(SpeakerMsg.NEXT_STEPS, part.actions());
   }
 
   /** The part's steps decide which nodes it will name, so their names are not known yet. */

@@ -347,9 +347,9 @@ public final class Actions {
     }
   }
 
-  /** Sets a listener for the user's commands that go to the cluster. */
-  public void setOnSubmitted(Consumer<Command> listener) {
-    onSubmitted = listener;
+  /** Adds a listener for the user's commands that go to the cluster. */
+  public void addOnSubmitted(Consumer<Command> listener) {
+    onSubmitted = onSubmitted.andThen(listener);
   }
 
   /** Submits a step of a demonstration. Its author has decided already, so nothing is asked. */

@@ -41,6 +41,7 @@ final class KeyMap {
       case "r", "R" -> Optional.of(ShellCommand.REPLAY_SLOWLY);
       case "m", "M" -> Optional.of(ShellCommand.SPEAKER_VIEW);
       case "f", "F" -> Optional.of(ShellCommand.SWAP_SCREENS);
+      case "e", "E" -> Optional.of(ShellCommand.EDIT_TALK);
       case "/" -> Optional.of(ShellCommand.FILTER);
       case "?" -> Optional.of(ShellCommand.HELP);
       default -> Optional.empty();

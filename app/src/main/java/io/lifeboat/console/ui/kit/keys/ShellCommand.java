@@ -6,6 +6,7 @@ import io.lifeboat.console.application.text.CommandMsg;
 import io.lifeboat.console.application.text.KeyNames;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.SpeakerMsg;
+import io.lifeboat.console.application.text.TalkMsg;
 import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ public enum ShellCommand {
   REPLAY_SLOWLY(UiMsg.CMD_REPLAY_SLOWLY, "R"),
   SPEAKER_VIEW(SpeakerMsg.CMD_VIEW, "M"),
   SWAP_SCREENS(SpeakerMsg.CMD_SWAP, "F"),
+  EDIT_TALK(TalkMsg.CMD_EDIT, "E"),
   SAVE_PICTURE(SpeakerMsg.SAVE_PICTURE, "Ctrl+Shift+S", "Shortcut+Shift+S"),
   FULL_SCREEN(UiMsg.CMD_FULL_SCREEN, "F11", "F11", "Ctrl+Meta+F"),
   LARGER(UiMsg.CMD_LARGER, "Ctrl++"),

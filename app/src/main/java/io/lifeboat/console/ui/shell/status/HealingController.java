@@ -1,6 +1,7 @@
 package io.lifeboat.console.ui.shell.status;
 
 import io.lifeboat.cluster.command.ClockCommand;
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NemesisCommand.HealAll;
 import io.lifeboat.cluster.environment.ClockControl;
 import io.lifeboat.cluster.model.ToleranceLevel;
@@ -228,5 +229,10 @@ public final class HealingController {
     }
     // The report itself says why clients cannot write.
     return healing != null || WriteRefusal.of(shown).isPresent() ? mine : mine.withClients(shown);
+  }
+
+  /** Whether this command is a step of the healing that is under way. */
+  public boolean isStep(Command command) {
+    return healing != null && healing.hasGiven(command);
   }
 }

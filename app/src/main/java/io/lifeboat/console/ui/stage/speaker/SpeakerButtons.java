@@ -1,9 +1,11 @@
 package io.lifeboat.console.ui.stage.speaker;
 
 import io.lifeboat.console.application.text.SpeakerMsg;
+import io.lifeboat.console.application.text.TalkMsg;
 import io.lifeboat.console.application.training.speaker.SpeakerSheet;
 import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Buttons;
+import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import io.lifeboat.console.ui.kit.keys.ShellCommand;
 import io.lifeboat.console.ui.side.faults.QuickFault;
@@ -29,6 +31,7 @@ final class SpeakerButtons extends VBox {
   private final Button heal;
   private final Button black;
   private final Button save;
+  private final Button edit;
   private final HBox chapters = Boxes.row("speaker-buttons");
   private List<SpeakerSheet.Section> sections = List.of();
 
@@ -43,8 +46,9 @@ final class SpeakerButtons extends VBox {
     heal = button("heal", () -> link.get().keys().heal());
     black = button("black", () -> link.get().presentation().toggleBlack());
     save = button("save", () -> link.get().savePicture().run());
+    edit = button("edit", () -> link.get().editTalk().run());
     tools.getChildren().addAll(faults.values());
-    tools.getChildren().addAll(heal, Boxes.stretched(new Region()), black, save);
+    tools.getChildren().addAll(heal, Boxes.stretched(new Region()), black, save, edit);
     chapters.setId("speaker-chapters");
     getChildren().addAll(tools, chapters);
     setMinHeight(USE_PREF_SIZE);
@@ -67,6 +71,9 @@ final class SpeakerButtons extends VBox {
     black.setText(i18n.text(SpeakerMsg.WITH_KEY, SpeakerMsg.BLACK, "B"));
     black.pseudoClassStateChanged(CURRENT, link.get().presentation().isBlack());
     save.setText(i18n.text(SpeakerMsg.SAVE_PICTURE));
+    edit.setText(i18n.text(SpeakerMsg.WITH_KEY, TalkMsg.EDIT, "E"));
+    Labels.setShown(
+        edit, link.get().presentation().talk().map(talk -> talk.demo().file()).isPresent());
     showSections(sheet.sections());
   }
 

@@ -24,6 +24,7 @@ public record StageLink(
     Presentation presentation,
     StageKeys keys,
     Runnable savePicture,
+    Runnable editTalk,
     Supplier<NextClick.Cover> cover,
     I18n i18n,
     Appearance appearance) {}
