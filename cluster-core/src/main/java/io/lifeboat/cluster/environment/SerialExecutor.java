@@ -44,6 +44,11 @@ public abstract sealed class SerialExecutor extends AbstractExecutorService
   /** A task was added that is due before all others. Called with the lock. */
   abstract void onFirstTaskChanged();
 
+  /** Whether a paused clock keeps it from waking for a task that is due. Called with the lock. */
+  boolean isWakingHeld() {
+    return false;
+  }
+
   /** No more tasks will be added. Called with the lock. */
   abstract void onShutdown();
 
@@ -144,7 +149,7 @@ public abstract sealed class SerialExecutor extends AbstractExecutorService
     task.dueNanos = dueNanos;
     task.number = ++lastNumber;
     tasks.add(task);
-    if (tasks.first().equals(task)) {
+    if (tasks.first().equals(task) || isWakingHeld()) {
       onFirstTaskChanged();
     }
   }

@@ -34,6 +34,11 @@ final class SimulatedExecutor extends SerialExecutor {
     }
   }
 
+  @Override
+  boolean isWakingHeld() {
+    return loop.isPaused() && nanosUntilDue() <= 0;
+  }
+
   private synchronized void planTurn() {
     long untilDue = nanosUntilDue();
     if (isFinished()) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -139,5 +140,18 @@ class SimulatedEnvironmentTest {
 
     @Override
     public void onClosed() {}
+  }
+
+  @Test
+  void workRunsInPauseThatBeganJustAfterATimerWasDue() throws Exception {
+
+    SerialExecutor executor = environment.newExecutor("work");
+    executor.schedule(() -> {}, 1, TimeUnit.MILLISECONDS);
+    environment.sleep(Duration.ofMillis(1));
+    environment.control().orElseThrow().setPaused(true);
+
+    CompletableFuture<Void> work = CompletableFuture.runAsync(() -> {}, executor);
+
+    assertThat(environment.await(work, Duration.ofSeconds(1))).isTrue();
   }
 }

@@ -13,6 +13,7 @@ import io.lifeboat.console.application.training.demo.Talk;
 import io.lifeboat.console.ui.kit.action.Actions;
 import io.lifeboat.console.ui.kit.clock.ClockControls;
 import io.lifeboat.console.ui.kit.context.ViewContext;
+import io.lifeboat.console.ui.kit.control.Boxes;
 import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.display.Clock;
 import io.lifeboat.console.ui.kit.display.Display;
@@ -27,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,7 @@ public final class Presentation {
   private final Consumer<String> showMessage;
   private final CaptionBar caption;
   private final ClockControls clock;
+  private final VBox controls = Boxes.column("stage-controls");
   private final CaptionNavigator events = new CaptionNavigator();
   private final StagePictures pictures;
   private final TitleCard title;
@@ -77,7 +80,8 @@ public final class Presentation {
     caption = new CaptionBar(i18n);
     this.clock = clock;
     clock.refuseFocus();
-    caption.getChildren().add(clock);
+    controls.getChildren().add(clock);
+    caption.getChildren().add(controls);
     title = new TitleCard(i18n);
     card = new ClosingCard(i18n);
     showMe =
@@ -119,7 +123,7 @@ public final class Presentation {
 
   /** Adds a control next to the caption. */
   public void addControl(Node control) {
-    caption.getChildren().add(control);
+    controls.getChildren().add(control);
   }
 
   /** Interrupts a demonstration, so that the speaker can act. If that is not possible, says so. */
@@ -318,7 +322,7 @@ public final class Presentation {
     pictures.setSlide(
         scripted == null ? null : scripted.run().part().slide(),
         scripted == null ? null : scripted.demo().file());
-    Labels.setShown(clock, scripted == null && !actions.isRecording());
+    Labels.setShown(controls, scripted == null && !actions.isRecording());
     clock.show();
     pictures.show(shown, talk().flatMap(Talk::earlierFigures).orElse(null));
     caption.showFigure(

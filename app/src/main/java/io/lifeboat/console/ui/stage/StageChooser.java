@@ -100,18 +100,13 @@ public final class StageChooser extends StackPane {
                 choice(
                     "present-record",
                     i18n.text(TalkMsg.RECORD),
-                    i18n.text(TalkMsg.RECORD_MEANS),
+                    i18n.text(PresentMsg.FREE_STAGE_MEANS),
                     () -> {
                       freeStage.run();
                       own.record();
                     }));
       }
       left.getChildren().add(cluster);
-    }
-    List<Node> talks =
-        own == null ? List.of() : own.documents().stream().map(talk -> ownRow(talk, own)).toList();
-    if (!talks.isEmpty()) {
-      left.getChildren().add(column(TalkMsg.OWN_TALKS, talks));
     }
     VBox demos =
         column(
@@ -125,7 +120,13 @@ public final class StageChooser extends StackPane {
             PresentMsg.INCIDENTS,
             BuiltInIncidents.all().stream().map(each -> choice(each.demo())).toList());
     left.getChildren().add(demos);
-    HBox columns = new HBox(20, left, incidents);
+    VBox right = new VBox(12, incidents);
+    List<Node> talks =
+        own == null ? List.of() : own.documents().stream().map(talk -> ownRow(talk, own)).toList();
+    if (!talks.isEmpty()) {
+      right.getChildren().addFirst(column(TalkMsg.OWN_TALKS, talks));
+    }
+    HBox columns = new HBox(20, left, right);
     columns.getChildren().forEach(column -> HBox.setHgrow(column, Priority.ALWAYS));
     auto.setId("present-auto");
     auto.setText(i18n.text(PresentMsg.AUTO));

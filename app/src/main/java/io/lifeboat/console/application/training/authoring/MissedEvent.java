@@ -27,6 +27,12 @@ final class MissedEvent {
       return problem;
     }
     Demo.Part part = run.part();
+    if (part.until() == Demo.Condition.NOTHING) {
+      return Text.of(
+          TalkMsg.STEPS_UNFINISHED,
+          Duration.ofMillis(part.atMostMs()),
+          Headline.of(state).sentence());
+    }
     return Wording.joinSentences(
         Text.of(
             TalkMsg.NEVER_CAME,

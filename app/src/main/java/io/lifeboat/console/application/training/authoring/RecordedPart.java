@@ -1,6 +1,7 @@
 package io.lifeboat.console.application.training.authoring;
 
 import com.google.common.base.Ascii;
+import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.text.EnumNames;
@@ -36,7 +37,9 @@ final class RecordedPart {
           "start", List.of(Condition.SERVICE_UP, Condition.ALL_RUNNING),
           "rearm", List.of(Condition.SERVICE_UP, Condition.ALL_RUNNING));
 
-  private final List<ObjectNode> steps = new ArrayList<>();
+  private final List<ObjectNode> byRole = new ArrayList<>();
+  private final List<ObjectNode> byName = new ArrayList<>();
+  private final Episode episode;
   private final Map<Condition, WaitCondition> awaited = new EnumMap<>(Condition.class);
   private final Set<Condition> happened = EnumSet.noneOf(Condition.class);
   private final boolean heals;
@@ -48,7 +51,9 @@ final class RecordedPart {
   private long eventMs;
   private long lastMs;
 
-  RecordedPart(boolean heals, StagePicture picture, ConsoleState state, long nowMs) {
+  RecordedPart(
+      Episode episode, boolean heals, StagePicture picture, ConsoleState state, long nowMs) {
+    this.episode = episode;
     this.heals = heals;
     this.picture = picture;
     this.state = state;
@@ -80,8 +85,18 @@ final class RecordedPart {
     picture = next;
   }
 
+  Episode episode() {
+    return episode;
+  }
+
+  /** Returns false if a talk has no step for the command. */
+  boolean add(Command command, ConsoleState before) {
+    byName.addAll(new RecordedSteps(before, true).of(command));
+    return byRole.addAll(new RecordedSteps(before, false).of(command));
+  }
+
   List<ObjectNode> steps() {
-    return steps;
+    return List.copyOf(episode.namesNodes() ? byName : byRole);
   }
 
   void observe(ConsoleState next, String shownCaption, long nowMs) {
@@ -100,10 +115,10 @@ final class RecordedPart {
   }
 
   private Condition until() {
-    if (steps.isEmpty() || state.clock().isPaused()) {
+    if (steps().isEmpty() || state.clock().isPaused()) {
       return Condition.NOTHING;
     }
-    ObjectNode last = steps.getLast();
+    ObjectNode last = steps().getLast();
     boolean hitsLeader =
         last.findValues("target").stream().anyMatch(it -> it.asString().equals("leader"))
             || last.path("groups").path(0).path(0).asString("").equals("leader");
@@ -151,8 +166,8 @@ final class RecordedPart {
     if (heals) {
       part.put("heal", true);
     }
-    if (!steps.isEmpty()) {
-      part.putArray("do").addAll(steps);
+    if (!steps().isEmpty()) {
+      part.putArray("do").addAll(steps());
     }
     if (until() != Condition.NOTHING) {
       part.put("until", EnumNames.kebabCase(until()));

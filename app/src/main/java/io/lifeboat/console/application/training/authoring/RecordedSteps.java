@@ -33,8 +33,10 @@ import tools.jackson.databind.node.StringNode;
 /**
  * Writes a command as the steps of a talk. They name nodes by their roles in this state, because
  * other nodes will have those roles next time.
+ *
+ * @param namesNodes whether they use no roles
  */
-record RecordedSteps(ConsoleState state) {
+record RecordedSteps(ConsoleState state, boolean namesNodes) {
   private static final JsonMapper JSON = JsonMappers.ONE_LINE;
   private static final String FOLLOWER = Target.ByRole.FOLLOWER.word();
 
@@ -59,7 +61,7 @@ record RecordedSteps(ConsoleState state) {
     };
   }
 
-  private static ObjectNode step(String word) {
+  static ObjectNode step(String word) {
     return JSON.createObjectNode().put("do", word);
   }
 
@@ -104,7 +106,9 @@ record RecordedSteps(ConsoleState state) {
 
   private String roleOf(Command command) {
     NodeId node = Arguments.of(command).node();
-    if (command instanceof NemesisCommand.RejoinNode) {
+    if (namesNodes) {
+      return node.value();
+    } else if (command instanceof NemesisCommand.RejoinNode) {
       return Target.ByRole.ISOLATED.word();
     } else if (command instanceof OperatorCommand.RecoverQuorum) {
       return Target.ByRole.SURVIVOR.word();
@@ -124,7 +128,7 @@ record RecordedSteps(ConsoleState state) {
 
   private String roleOf(NodeId node) {
     NodeId leader = state.service().leader();
-    if (node.isClient()) {
+    if (namesNodes || node.isClient()) {
       return node.value();
     } else if (leader == null || !state.topology().hasQuorum()) {
       return Target.ByRole.RANDOM.word();
@@ -136,7 +140,9 @@ record RecordedSteps(ConsoleState state) {
   private List<String> rolesOf(Set<NodeId> nodes) {
     return nodes.stream()
         .filter(node ->
-            node.isClient() || state.node(node).filter(ObservedNode::canParticipate).isPresent())
+            namesNodes
+                || node.isClient()
+                || state.node(node).filter(ObservedNode::canParticipate).isPresent())
         .map(this::roleOf)
         .sorted(Comparator.comparing(FOLLOWER::equals))
         .toList();

@@ -5,6 +5,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
+import io.lifeboat.cluster.model.DegradeSwitch;
 import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.PolicySource;
 import io.lifeboat.cluster.model.SwitchName;
@@ -57,9 +58,9 @@ public final class TalkRecording {
     }
     head.put("algorithm", state.run().algorithm().word());
     head.put("tolerance", EnumNames.kebabCase(toleranceOf(state)));
-    RecordedPart opening = new RecordedPart(false, picture, state, nowMs - PASSING_MS);
-    settingsOf(state)
-        .forEach(command -> opening.steps().addAll(new RecordedSteps(state).of(command)));
+    RecordedPart opening =
+        new RecordedPart(new Episode(state), false, picture, state, nowMs - PASSING_MS);
+    settingsOf(state).forEach(command -> opening.add(command, state));
     parts.add(opening);
   }
 
@@ -115,7 +116,7 @@ public final class TalkRecording {
       if (isPassed || last.ageMs(nowMs) < ONE_ACTION_MS) {
         last.show(picture);
       } else {
-        addIfValid(new RecordedPart(false, picture, state, nowMs));
+        addIfValid(new RecordedPart(last.episode(), false, picture, state, nowMs));
       }
     }
     parts.getLast().observe(state, caption, nowMs);
@@ -128,25 +129,24 @@ public final class TalkRecording {
             .filter(part -> part.heals() || !part.steps().isEmpty())
             .limit(1)
             .anyMatch(RecordedPart::heals)
-        || addIfValid(new RecordedPart(true, last.picture(), state, nowMs));
+        || addIfValid(new RecordedPart(last.episode(), true, last.picture(), state, nowMs));
   }
 
   /** Records a command before it runs. Returns false if a talk cannot repeat it, or is full. */
   public boolean add(Command command, ConsoleState state, long nowMs) {
-    List<ObjectNode> steps = new RecordedSteps(state).of(command);
     RecordedPart last = parts.getLast();
-    if (steps.isEmpty()) {
-      return false;
-    } else if (last.ageMs(nowMs) < ONE_ACTION_MS && command instanceof SwitchCommand) {
-      last.steps().addAll(steps);
-      if (isValid()) {
-        return true;
-      }
-      last.steps().subList(last.steps().size() - steps.size(), last.steps().size()).clear();
+    if (last.ageMs(nowMs) < ONE_ACTION_MS
+        && command instanceof SwitchCommand.ForceSwitch
+        && last.steps().size() < DegradeSwitch.values().length) {
+      return last.add(command, state);
     }
-    RecordedPart part = new RecordedPart(false, last.picture(), state, nowMs);
-    part.steps().addAll(steps);
-    return addIfValid(part);
+    Episode episode = Episode.canStart(state) ? new Episode(state) : last.episode();
+    RecordedPart part = new RecordedPart(episode, false, last.picture(), state, nowMs);
+    if (!part.add(command, state) || !addIfValid(part)) {
+      return false;
+    }
+    episode.add(command, state);
+    return true;
   }
 
   private boolean addIfValid(RecordedPart part) {
@@ -174,7 +174,16 @@ public final class TalkRecording {
     ObjectNode talk = head.deepCopy();
     ArrayNode written = talk.putArray("parts");
     for (int i = 0; i < parts.size(); i++) {
-      written.add(parts.get(i).toJson(plainCaption.apply(i), messages));
+      ObjectNode part =
+          written.addObject().setAll(parts.get(i).toJson(plainCaption.apply(i), messages));
+      Episode episode = parts.get(i).episode();
+      if (i > 0 && !episode.equals(parts.get(i - 1).episode())) {
+        // The audience should not see the leader change just before a fault, if that can be
+        // avoided.
+        ObjectNode calm =
+            i == 1 || parts.get(i - 1).steps().isEmpty() ? (ObjectNode) written.get(i - 1) : part;
+        episode.preparation().ifPresent(step -> calm.withArrayProperty("do").insert(0, step));
+      }
     }
     return talk;
   }
@@ -187,7 +196,9 @@ public final class TalkRecording {
   }
 
   private String plainCaption(int index, Demo.Part part) {
-    if (index > 0 && part.acts()) {
+    if (part.heals()) {
+      return messages.get(TalkMsg.CAPTION_HEAL);
+    } else if (index > 0 && !parts.get(index).steps().isEmpty()) {
       return Ascii.truncate(
           messages.get(TalkMsg.CAPTION_STEPS, part.actions().getLast()),
           DemoParser.MAX_CAPTION_CHARS,

@@ -129,15 +129,16 @@ class RecordedTalksTest {
   @Test
   void commandIsSpelledAsAStepOrLeftOut() {
     ConsoleState state = ConsoleState.BLANK;
-    assertThat(new RecordedSteps(state).of(new OperatorCommand.FindKeys("a"))).isEmpty();
-    assertThat(new RecordedSteps(state).of(new NemesisCommand.RevertFault("f1"))).isEmpty();
+    assertThat(new RecordedSteps(state, false).of(new OperatorCommand.FindKeys("a"))).isEmpty();
+    assertThat(new RecordedSteps(state, false).of(new NemesisCommand.RevertFault("f1"))).isEmpty();
     assertThat(
-            new RecordedSteps(state)
+            new RecordedSteps(state, false)
                 .of(new SwitchCommand.ChooseLevel(null, "ann", "", null, false)))
         .map(ObjectNode::toString)
         .containsExactly("{\"do\":\"choose-level\",\"level\":\"auto\"}");
     assertThat(
-            new RecordedSteps(state).of(new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, false)))
+            new RecordedSteps(state, false)
+                .of(new SwitchCommand.SetSwitch(SwitchName.AUTO_REPAIR, false)))
         .map(ObjectNode::toString)
         .containsExactly("{\"do\":\"switch\",\"name\":\"auto-repair\",\"on\":false}");
   }
