@@ -242,6 +242,7 @@ final class PartsForm extends VBox {
     if (!typed.isEmpty()) {
       List<Consumer<TalkEdit>> edits = List.copyOf(typed.values());
       saver.accept(() -> {
+        String known = document.text();
         Optional<Text> refusal = document.change(talk -> edits.forEach(edit -> edit.accept(talk)));
         if (refusal.isEmpty()) {
           typed.clear();
@@ -249,6 +250,9 @@ final class PartsForm extends VBox {
           parts.show(document.demo().orElseThrow().parts(), parts.number());
           isShowing = false;
           undo.setDisable(!document.canUndo());
+        } else if (!known.equals(document.text())) {
+          typed.clear(); // The parts may have other numbers now.
+          show(parts.number());
         }
         return refusal;
       });

@@ -39,7 +39,7 @@ record MalfunctionEnd(
     };
   }
 
-  /** The maintenance only shows this malfunction, which lies in the workers' times. */
+  /** The maintenance only shows this fault, which lies in the workers' times. */
   private long leaseTimesMended() {
     return progress.tasks().stream()
         .filter(each ->
