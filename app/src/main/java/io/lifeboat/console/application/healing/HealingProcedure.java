@@ -204,7 +204,6 @@ public final class HealingProcedure {
     return !given.isEmpty() || !attempted.isEmpty();
   }
 
-  /** Whether everything is back to normal or the remaining steps were abandoned. */
   /** Whether this command is one that it has asked for. */
   public boolean hasGiven(Command command) {
     return attempted.contains(command)
@@ -216,6 +215,7 @@ public final class HealingProcedure {
     return HealingFormatter.describeRemaining(Deviation.of(state, ""));
   }
 
+  /** Whether everything is back to normal or the remaining steps were abandoned. */
   public boolean isFinished() {
     return finishedMicros != Long.MAX_VALUE;
   }

@@ -48,8 +48,6 @@ record RecordedSteps(ConsoleState state, boolean namesNodes) {
       case NemesisCommand.PartitionNodes c -> List.of(partition(c));
       case NemesisCommand.DisturbLinks c -> onLinks(c, c.links());
       case NemesisCommand.HoldMessages c -> onLinks(c, c.links());
-      case NemesisCommand.ChangeState c when c.initial() != null ->
-          List.of(step("client-write").put("key", c.key()).put("value", c.initial()), described(c));
       case OperatorCommand.SetWorkload c -> List.of(workload(c.settings()));
       case SwitchCommand.ChooseLevel c when c.level() == null ->
           List.of(described(c).put("level", "auto"));

@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.authoring;
 
 import com.google.common.base.Ascii;
 import io.lifeboat.cluster.command.Command;
+import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.NotOffered;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.command.SwitchCommand;
@@ -26,9 +27,11 @@ import io.lifeboat.console.application.training.demo.DemoParser;
 import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.application.training.demo.WaitCondition;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -44,6 +47,7 @@ public final class TalkRecording {
   private final ObjectNode head = JsonMappers.ONE_LINE.createObjectNode();
   private final List<RecordedPart> parts = new ArrayList<>();
   private final Messages messages;
+  private final Set<String> writtenKeys = new HashSet<>();
 
   /** Starts with a part that gives a new cluster the settings of this one. */
   public TalkRecording(ConsoleState state, StagePicture picture, Messages messages, long nowMs) {
@@ -146,6 +150,12 @@ public final class TalkRecording {
       return false;
     }
     episode.add(command, state);
+    if (command instanceof NemesisCommand.ChangeState damage
+        && damage.initial() != null
+        && writtenKeys.add(damage.key())) {
+      // The user's cluster has had this key from its start.
+      parts.getFirst().add(new OperatorCommand.ClientWrite(damage.key(), damage.initial()), state);
+    }
     return true;
   }
 
