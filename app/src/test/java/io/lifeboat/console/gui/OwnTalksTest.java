@@ -98,7 +98,7 @@ class OwnTalksTest extends OwnTalkWindow {
     click("present-own-mine-1-edit");
 
     click("talk-delete");
-    click("talk-comments-cancel");
+    click("talk-ask-cancel");
     click("talk-as-json");
     fill("talk-json", Files.readString(file).replace("\"a\"", "5"));
     await("the mistake", () -> textOf("talk-problem").startsWith("Not saved: line 2"));
@@ -108,7 +108,7 @@ class OwnTalksTest extends OwnTalkWindow {
 
     click("talk-as-json");
     click("talk-delete");
-    click("talk-comments-confirm");
+    click("talk-ask-confirm");
     assertThat(file).content().doesNotContain("// mine", "\"c\"");
   }
 
@@ -147,5 +147,28 @@ class OwnTalksTest extends OwnTalkWindow {
     await("the end", Duration.ofMinutes(3), () -> !isThere("talk-progress"));
     assertThat(textOf("talk-exported")).isEqualTo("Exported to " + files.next);
     assertThat(files.next).content().contains("Our &lt;b&gt;").doesNotContain("diagram.png");
+  }
+
+  @Test
+  void refusedCaptionStaysWithItsPart() throws Exception {
+    String text = "{\"title\": \"T\", \"parts\": [{\"say\": \"a\"}, {\"say\": \"b\"}]}";
+    Path file = save(text);
+    give(DemoFiles.parse(file, text));
+    await("part 1", () -> textOf("caption-title").equals("a"));
+    type("e");
+    await("the editor", () -> isThere("talk-editor"));
+    fill("talk-caption", "{leeder}");
+    click("talk-close");
+    pressAfterPause(KeyCode.PAGE_DOWN);
+    await("part 2", () -> textOf("caption-title").equals("b"));
+
+    type("e");
+    await("the reason", () -> textOf("talk-problem").contains("{leeder}"));
+    fill("talk-caption", "{leader}");
+    await("the saved caption", () -> !isThere("talk-problem"));
+
+    assertThat(new TalkDocument(file).demo().orElseThrow().parts())
+        .map(part -> part.say().english())
+        .containsExactly("{leader}", "b");
   }
 }

@@ -1,5 +1,6 @@
 package io.lifeboat.console.application.healing;
 
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.console.application.healing.Deviation.Kind;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
@@ -79,7 +80,7 @@ final class HealingFormatter {
       Kind kind, HealingMsg words, List<Deviation> all, List<Text> parts) {
     all.stream()
         .filter(each -> each.kind() == kind)
-        .forEach(each -> parts.add(Text.of(words, each.what())));
+        .forEach(each -> parts.add(Text.of(words, new NodeId(each.what()))));
   }
 
   private static boolean has(Kind kind, List<Deviation> all) {

@@ -132,7 +132,7 @@ final class OwnTalks implements StageChooser.OwnTalks {
     }
     boolean isEditing = editor != null && overlays.isShown(editor);
     if (editor != null && wasEditing && !isEditing) {
-      editor.saveTyped();
+      editor.saveTyped().ifPresent(overlays.layer()::showMessage);
       studio.stopRehearsal();
     }
     wasEditing = isEditing;

@@ -5,10 +5,12 @@ import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.text.TalkMsg;
 import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.Demo;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -19,15 +21,19 @@ public final class ExportJob {
   private final Process process;
   private final Path target;
   private final int parts;
+  private final File talk;
+  private final long talkModified;
   private final AtomicInteger lines = new AtomicInteger();
   private final List<String> problems = new CopyOnWriteArrayList<>();
   private final Thread problemReader;
   private volatile boolean isCancelled;
 
-  private ExportJob(Process process, Path target, int parts) {
+  private ExportJob(Process process, Path target, Demo demo) {
     this.process = process;
     this.target = target;
-    this.parts = parts;
+    parts = demo.parts().size();
+    talk = Objects.requireNonNull(demo.file()).toFile();
+    talkModified = talk.lastModified();
     Thread.ofVirtual()
         .start(() -> process.inputReader().lines().forEach(_ -> lines.incrementAndGet()));
     problemReader =
@@ -50,7 +56,7 @@ public final class ExportJob {
             isDark ? "dark" : "light"));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().remove(OwnCommand.LAUNCHER_VARIABLE);
-    return new ExportJob(builder.start(), target, demo.parts().size());
+    return new ExportJob(builder.start(), target, demo);
   }
 
   private void addProblem(String line) {
@@ -83,7 +89,9 @@ public final class ExportJob {
     String said = String.join("\n", problems);
     boolean isWritten = lines.get() > parts + 1;
     return process.exitValue() == 0
-        ? Text.of(TalkMsg.EXPORTED, target)
+        ? Text.of(
+            talk.lastModified() == talkModified ? TalkMsg.EXPORTED : TalkMsg.EXPORTED_EARLIER,
+            target)
         : isWritten
             ? Text.of(TalkMsg.EXPORTED_BUT, target, said)
             : Text.of(TalkMsg.EXPORT_FAILED, said);

@@ -140,13 +140,15 @@ final class RecordedPart {
   }
 
   /**
-   * A caption that names a node or a figure would be false next time, so it becomes a note.
+   * A caption holds next time only if the part waits for its event, and it names no node and no
+   * figure. Any other becomes a note.
    *
    * @param plainCaption what stands in for it then
    */
   ObjectNode toJson(String plainCaption, Messages messages) {
     boolean lasts =
-        !caption.isBlank()
+        until() != Condition.NOTHING
+            && !caption.isBlank()
             && caption.length() <= DemoParser.MAX_CAPTION_CHARS
             && caption.chars().noneMatch(Character::isDigit)
             && state.nodes().stream()

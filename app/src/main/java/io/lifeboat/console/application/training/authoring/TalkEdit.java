@@ -5,6 +5,8 @@ import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.console.application.text.BilingualText;
 import io.lifeboat.console.application.text.EnumNames;
 import io.lifeboat.console.application.text.Language;
+import io.lifeboat.console.application.text.TalkMsg;
+import io.lifeboat.console.application.text.Text;
 import io.lifeboat.console.application.training.demo.DemoParser;
 import java.util.List;
 import java.util.Optional;
@@ -40,11 +42,15 @@ public final class TalkEdit {
     put(part(number), "notes", words, language);
   }
 
-  /** The first line is the title. */
+  /** The first line is the title, and a caption that repeats it follows it. */
   public void setSlideWords(int number, String words, Language language) {
     ObjectNode slide = part(number).withObjectProperty("slide");
     List<String> lines = words.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+    boolean captionIsTitle = part(number).path("say").equals(slide.path("title"));
     put(slide, "title", lines.isEmpty() ? "" : lines.getFirst(), language);
+    if (captionIsTitle && slide.has("title")) {
+      part(number).set("say", slide.get("title").deepCopy());
+    }
     JsonNode before = slide.path("lines");
     slide.remove("lines");
     for (int i = 1; i < lines.size(); i++) {
@@ -110,6 +116,9 @@ public final class TalkEdit {
    */
   void append(JsonNode shipped, BilingualText title, @Nullable ToleranceLevel tolerance) {
     int first = parts.size() + 1;
+    if (!part(1).has("chapter")) {
+      part(1).set("chapter", BilingualText.of(Text.of(TalkMsg.FIRST_CHAPTER)).toJson());
+    }
     shipped
         .path("parts")
         .forEach(

@@ -38,10 +38,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Turns what a speaker does on the free stage into the parts of a talk. */
 public final class TalkRecording {
-  /** Commands and pictures within this time come from one key or click. */
+  /** Switches that flip within this time come from one key or click. */
   private static final long ONE_ACTION_MS = 300;
 
-  /** A picture that is left sooner was only passed on the way to another one. */
+  /** A picture that comes sooner belongs to the last action, or to the search for a picture. */
   private static final long PASSING_MS = 1_500;
 
   private final ObjectNode head = JsonMappers.ONE_LINE.createObjectNode();
@@ -116,8 +116,7 @@ public final class TalkRecording {
   public void observe(ConsoleState state, StagePicture picture, String caption, long nowMs) {
     RecordedPart last = parts.getLast();
     if (picture != last.picture()) {
-      boolean isPassed = last.steps().isEmpty() && !last.heals() && last.ageMs(nowMs) < PASSING_MS;
-      if (isPassed || last.ageMs(nowMs) < ONE_ACTION_MS) {
+      if (last.ageMs(nowMs) < PASSING_MS) {
         last.show(picture);
       } else {
         addIfValid(new RecordedPart(last.episode(), false, picture, state, nowMs));

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * event.
  *
  * @param failures at most one for each part, in their order
- * @param inherited what each chapter gets from the parts before it
+ * @param inherited what each chapter, and the end, get from the parts before them
  */
 public record TalkRehearsal(List<Finding> failures, List<Finding> inherited) {
   public static final int SEEDS = 3;
@@ -118,6 +118,10 @@ public record TalkRehearsal(List<Finding> failures, List<Finding> inherited) {
         }
         environment.sleep(TICK);
       }
+      List<Text> left = HealingProcedure.describeDeviations(store.latest());
+      if (!left.isEmpty()) {
+        inherited.add(new Finding(demo.parts().size() + 1, Text.of(TalkMsg.ENDS_WITH, left)));
+      }
     }
     return new TalkRehearsal(List.of(), inherited);
   }
@@ -136,7 +140,9 @@ public record TalkRehearsal(List<Finding> failures, List<Finding> inherited) {
   public List<Text> lines() {
     return Stream.concat(
             Stream.of(
-                Text.of(failures.isEmpty() ? TalkMsg.REHEARSED : TalkMsg.REHEARSAL_FAILED, SEEDS)),
+                failures.isEmpty()
+                    ? Text.of(TalkMsg.REHEARSED, SEEDS)
+                    : Text.of(TalkMsg.REHEARSAL_FAILED)),
             Stream.concat(failures.stream(), inherited.stream()).map(Finding::words))
         .toList();
   }

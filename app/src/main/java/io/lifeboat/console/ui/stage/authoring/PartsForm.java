@@ -244,14 +244,9 @@ final class PartsForm extends VBox {
       saver.accept(() -> {
         String known = document.text();
         Optional<Text> refusal = document.change(talk -> edits.forEach(edit -> edit.accept(talk)));
-        if (refusal.isEmpty()) {
+        // After a change made elsewhere, the parts may have other numbers.
+        if (refusal.isEmpty() || !known.equals(document.text())) {
           typed.clear();
-          isShowing = true;
-          parts.show(document.demo().orElseThrow().parts(), parts.number());
-          isShowing = false;
-          undo.setDisable(!document.canUndo());
-        } else if (!known.equals(document.text())) {
-          typed.clear(); // The parts may have other numbers now.
           show(parts.number());
         }
         return refusal;

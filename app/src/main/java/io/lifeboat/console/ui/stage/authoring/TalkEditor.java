@@ -31,10 +31,10 @@ import java.util.stream.Collectors;
 import javafx.animation.PauseTransition;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -63,11 +63,13 @@ public final class TalkEditor extends StackPane {
   private final Label rehearsal = Labels.withId(Labels.wrapping(), "talk-rehearsal");
   private final Label exported = Labels.withId(Labels.wrapping(), "talk-exported");
   private final ProgressBar progress = new ProgressBar();
+  private final Label place = Boxes.stretched(Labels.plain("muted"));
   private final Button export;
   private final Button present;
   private @Nullable CompletableFuture<TalkRehearsal> rehearsed;
   private String shownText = "";
   private boolean mayDropComments;
+  private boolean hasFailed;
 
   /**
    * @param demonstrate puts the talk on the stage
@@ -87,7 +89,7 @@ public final class TalkEditor extends StackPane {
     setId("talk-editor");
     getStyleClass().add("overlay");
     form = new PartsForm(i18n, files, document, this::saveFromForm);
-    question = new Confirmation("talk-comments", i18n);
+    question = new Confirmation("talk-ask", i18n);
     json.setId("talk-json");
     json.setAccessibleText(i18n.text(TalkMsg.AS_JSON));
     json.textProperty().subscribe(typing::playFromStart);
@@ -100,11 +102,13 @@ public final class TalkEditor extends StackPane {
     export = Buttons.of("talk-export", this::exportOrCancel);
     present =
         Buttons.of(
-            "talk-present", i18n.bind(TalkMsg.PRESENT), () -> withSavedTalk(demonstrate), "accent");
+            "talk-present",
+            i18n.bind(TalkMsg.PRESENT),
+            () -> withSavedTalk(demo -> present(demo, demonstrate)),
+            "accent");
     progress.setId("talk-progress");
-    Label place =
-        Boxes.stretched(Labels.line(i18n.text(TalkMsg.SAVED_IN, document.file()), "muted"));
-    place.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+
+    place.setTooltip(new Tooltip(document.file().toString()));
     HBox last =
         Boxes.centredRow(
             8,
@@ -137,8 +141,8 @@ public final class TalkEditor extends StackPane {
   public void open(int number) {
     boolean hasUnsavedJson = !json.getText().equals(shownText);
     document.reload();
-    form.show(number);
-    if (!hasUnsavedJson) {
+    form.show(form.hasUnsavedWords() ? form.parts().number() : number);
+    if (!hasUnsavedJson && !form.hasUnsavedWords()) {
       showProblem(Optional.empty());
       showText();
     }
@@ -156,6 +160,9 @@ public final class TalkEditor extends StackPane {
       afterSaving(Optional.empty());
     }
     Optional<ExportJob> job = studio.exportOf(document.file());
+    place.setText(
+        document.demo().map(demo -> i18n.text(TalkMsg.LENGTH, demo.minutes()) + " · ").orElse("")
+            + i18n.text(TalkMsg.SAVED_IN, document.file()));
     boolean isExporting = job.filter(ExportJob::isRunning).isPresent();
     Labels.showOrHide(exported, i18n, job.map(ExportJob::status).orElse(null));
     Labels.setShown(progress, isExporting);
@@ -165,10 +172,17 @@ public final class TalkEditor extends StackPane {
     present.setDisable(document.problem().isPresent());
   }
 
-  /** Saves what waits for a pause in the typing. */
-  public void saveTyped() {
+  /** Saves what waits for a pause in the typing. Returns why some of it is not saved, or empty. */
+  public Optional<String> saveTyped() {
     form.saveTyped();
     saveJson();
+    boolean isSaved = !form.hasUnsavedWords() && json.getText().equals(shownText);
+    return isSaved
+        ? Optional.empty()
+        : Optional.of(
+            problem.isVisible()
+                ? problem.getText()
+                : i18n.text(TalkMsg.NOT_SAVED, Text.of(TalkMsg.DROPS_COMMENTS)));
   }
 
   private void showMode() {
@@ -270,16 +284,23 @@ public final class TalkEditor extends StackPane {
     Labels.showOrHide(
         rehearsal,
         lines.stream().limit(MAX_LINES).map(messages::format).collect(Collectors.joining("\n")));
-    Labels.setTroubled(rehearsal, !failed.isEmpty());
+    hasFailed = !failed.isEmpty();
+    Labels.setTroubled(rehearsal, hasFailed);
     form.parts().markFailed(failed);
   }
 
   private void withSavedTalk(Consumer<Demo> action) {
-    saveTyped();
-    if (!form.hasUnsavedWords()
-        && json.getText().equals(shownText)
-        && document.problem().isEmpty()) {
+    if (saveTyped().isEmpty() && document.problem().isEmpty()) {
       document.demo().ifPresent(action);
+    }
+  }
+
+  private void present(Demo demo, Consumer<Demo> demonstrate) {
+    if (hasFailed) {
+      question.ask(
+          Text.of(TalkMsg.PRESENT_FAILED), TalkMsg.PRESENT_ANYWAY, () -> demonstrate.accept(demo));
+    } else {
+      demonstrate.accept(demo);
     }
   }
 

@@ -56,7 +56,7 @@ class TalkRehearsalTest {
                     + "{'say': 'b', 'chapter': 'Two'}, {'say': 'c', 'chapter': 'Three', 'heal':"
                     + " true}, {'say': 'd', 'chapter': 'Four'}"))
         .satisfiesExactly(
-            verdict -> assertThat(verdict).startsWith("Rehearsed with 3 seeds"),
+            verdict -> assertThat(verdict).startsWith("Rehearsed 3 times"),
             line -> assertThat(line).startsWith("Part 2 starts the chapter “Two”").contains("n2"));
   }
 
