@@ -434,7 +434,7 @@ public final class Actions {
       all.add(item("raise-token", new OperatorCommand.RaiseToken()));
     }
     all.add(item("remove-workers", new OperatorCommand.RemoveWorkers()));
-    return all;
+    return List.copyOf(all);
   }
 
   public List<ActionItem> forWorker(WorkerTarget worker, long durationMs) {
