@@ -22,10 +22,12 @@ class OwnTalkPictures extends OwnTalkWindow {
               talk.addSlide(1, "What we promise");
               talk.setSlideWords(
                   1,
-                  "What we promise\n"
-                      + "No ticket is sold twice\n"
-                      + "Any one site may burn down\n"
-                      + "Fan mail can wait",
+                  """
+                  What we promise
+                  No ticket is sold twice
+                  Any one site may burn down
+                  Fan mail can wait
+                  """,
                   Language.ENGLISH);
             }))
         .isEmpty();

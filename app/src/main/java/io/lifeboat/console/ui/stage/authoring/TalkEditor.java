@@ -40,7 +40,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
-import org.jspecify.annotations.Nullable;
 
 /** Edits one talk as a list of parts or as JSON, rehearses each version, and exports it. */
 public final class TalkEditor extends StackPane {
@@ -66,7 +65,7 @@ public final class TalkEditor extends StackPane {
   private final Label place = Boxes.stretched(Labels.plain("muted"));
   private final Button export;
   private final Button present;
-  private @Nullable CompletableFuture<TalkRehearsal> rehearsed;
+  private int rehearsals;
   private String shownText = "";
   private boolean mayDropComments;
   private boolean hasFailed;
@@ -249,15 +248,15 @@ public final class TalkEditor extends StackPane {
 
   private void rehearse() {
     CompletableFuture<TalkRehearsal> next = document.demo().map(studio::rehearse).orElse(null);
-    rehearsed = next;
+    int number = ++rehearsals;
     showRehearsal(next == null ? List.of() : List.of(Text.of(TalkMsg.REHEARSING)), Set.of());
     if (next != null) {
-      var _ = next.whenComplete((_, _) -> FxThread.later(() -> onRehearsed(next)));
+      var _ = next.whenComplete((_, _) -> FxThread.later(() -> onRehearsed(number, next)));
     }
   }
 
-  private void onRehearsed(CompletableFuture<TalkRehearsal> result) {
-    if (!result.equals(rehearsed)) {
+  private void onRehearsed(int number, CompletableFuture<TalkRehearsal> result) {
+    if (number != rehearsals) {
       return;
     }
     switch (result.state()) {
