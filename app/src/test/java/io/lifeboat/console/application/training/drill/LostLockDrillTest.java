@@ -45,7 +45,7 @@ class LostLockDrillTest {
             "unset ETCDCTL_ENDPOINTS; mkdir bin; PATH=$PWD/bin:$PATH",
             "echo '[ -e stop-$2 ] && exec kill $PPID; exec \"$JAVA\" -XX:TieredStopAtLevel=1"
                 + " io.lifeboat.console.Launcher \"$@\"' > bin/lifeboat; chmod +x bin/lifeboat",
-            "A= B=; trap 'touch stop-a stop-b; kill $A $B 2>/dev/null || true' EXIT",
+            "A= B=; trap 'touch stop-a stop-b; kill -9 $A $B 2>/dev/null || true' EXIT",
             "if lifeboat task ready; then exit 1; fi",
             DRILL.solution().get(0),
             "A=$!; retry lifeboat task ready",
