@@ -56,4 +56,9 @@ public record WorkState(WorkAccount account, WorkLanes lanes) {
             .anyMatch(Fact.LedgerWritten::stale)
         : superseded().equals(Optional.of(worker));
   }
+
+  /** Whether the ledger has ever done so. */
+  public boolean hasAcceptedStaleWrites() {
+    return account.staleAccepted() > 0;
+  }
 }

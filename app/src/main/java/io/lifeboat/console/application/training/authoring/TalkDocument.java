@@ -35,7 +35,6 @@ import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectWriter;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -44,8 +43,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class TalkDocument {
   private static final int MAX_UNDO = 100;
-  private static final JsonMapper WITHOUT_COMMENTS =
-      JsonMapper.builder().enable(JsonReadFeature.ALLOW_TRAILING_COMMA).build();
   private static final ObjectWriter WRITER =
       JsonMappers.INDENTED
           .writer()
@@ -120,7 +117,7 @@ public final class TalkDocument {
   /** Whether {@link #change} would drop comments. */
   public boolean hasComments() {
     try {
-      WITHOUT_COMMENTS.readTree(text);
+      JsonMappers.ONE_LINE.reader().with(JsonReadFeature.ALLOW_TRAILING_COMMA).readTree(text);
       return false;
     } catch (JacksonException _) {
       return demo != null;

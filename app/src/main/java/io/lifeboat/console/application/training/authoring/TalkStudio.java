@@ -2,6 +2,7 @@ package io.lifeboat.console.application.training.authoring;
 
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
+import io.lifeboat.cluster.environment.Environment;
 import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.demo.Demo;
 import java.io.IOException;
@@ -49,10 +50,11 @@ public final class TalkStudio implements AutoCloseable {
             .name("rehearsal")
             .start(() -> {
               try {
-                Thread.sleep(QUIET);
-                result.complete(
-                    TalkRehearsal.of(
-                        demo, ThreadLocalRandom.current().nextInt(1_000_000), clusters));
+                if (!Environment.system().await(result, QUIET)) {
+                  result.complete(
+                      TalkRehearsal.of(
+                          demo, ThreadLocalRandom.current().nextInt(1_000_000), clusters));
+                }
               } catch (InterruptedException _) {
                 result.cancel(false);
               } catch (RuntimeException e) {

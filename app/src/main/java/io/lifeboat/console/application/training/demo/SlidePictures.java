@@ -8,9 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
@@ -21,7 +21,7 @@ import javax.imageio.stream.ImageInputStream;
 public final class SlidePictures {
   private static final int MAX_MIB = 8;
   private static final int MAX_PIXELS = 5_000;
-  private static final Set<String> FORMATS = Set.of("png", "jpeg");
+  private static final List<String> FORMATS = List.of("png", "jpeg");
 
   private SlidePictures() {}
 

@@ -160,7 +160,7 @@ public final class TaskService {
     if (!session.await(outcome::isDone, CONFIRM_LIMIT)) {
       return notConfirmed(messages);
     }
-    return outcome.join() instanceof Outcome.Fail refused
+    return outcome.resultNow() instanceof Outcome.Fail refused
         ? TerminalReply.of(
             Result.REFUSED, messages.get(HttpMsg.REFUSED, Phrases.toText(refused.explanation())))
         : done(messages, List.of(Text.of(WorkerMsg.PROGRAM_CONFIRMED)));

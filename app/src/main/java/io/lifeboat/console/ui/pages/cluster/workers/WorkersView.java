@@ -91,7 +91,7 @@ public final class WorkersView extends VBox {
     for (int i = 0; i < figures.size(); i++) {
       Labels.showOrHide(figures.get(i), context.i18n(), i < texts.size() ? texts.get(i) : null);
     }
-    Labels.setTroubled(figures.get(0), state.work().account().staleAccepted() > 0);
+    Labels.setTroubled(figures.get(0), state.work().hasAcceptedStaleWrites());
     Labels.setTroubled(figures.get(1), state.work().isIdle());
     fencing.show(state.isFencing());
     Labels.showOrHide(lesson, context.i18n(), WorkerFormatter.lesson(state).orElse(null));
