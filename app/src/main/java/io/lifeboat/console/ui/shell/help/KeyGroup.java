@@ -73,7 +73,8 @@ record KeyGroup(HelpMsg title, List<Key> keys) {
           new Key("1 … 9", HelpMsg.KEY_SWITCH),
           new Key("B  .", HelpMsg.KEY_BLACK),
           key(HelpMsg.KEY_LASER, ShellCommand.LASER),
-          key(HelpMsg.KEY_AUDIENCE, ShellCommand.AUDIENCE));
+          key(HelpMsg.KEY_AUDIENCE, ShellCommand.AUDIENCE),
+          key(ShellCommand.EDIT_TALK));
 
   private static final KeyGroup FAULTS =
       new KeyGroup(
