@@ -30,23 +30,27 @@ record KeyValueCall(
                       put.value(),
                       revision(answer),
                       EtcdApi.number(answer.path("prev_kv").path("version")) + 1));
-      case Operation.CompareAndSet create when create.expected() == null ->
+      case Operation.CompareAndSet set ->
           new KeyValueCall(
               operation,
               "kv/txn",
               Map.of(
                   "compare",
-                  List.of(
-                      Map.of(
-                          "key", key, "target", "CREATE", "result", "EQUAL", "create_revision", 0)),
+                  List.of(comparison(key, set.expected())),
                   "success",
                   List.of(
                       Map.of(
                           "request_put",
-                          Map.of("key", key, "value", EtcdApi.toBase64(create.value()))))),
+                          Map.of(
+                              "key",
+                              key,
+                              "value",
+                              EtcdApi.toBase64(set.value()),
+                              "prev_kv",
+                              true)))),
               answer ->
                   answer.path("succeeded").asBoolean(false)
-                      ? new Versioned(create.value(), revision(answer), 1)
+                      ? new Versioned(set.value(), revision(answer), versionAfter(answer))
                       : null);
       case Operation.Delete _ ->
           new KeyValueCall(
@@ -80,9 +84,21 @@ record KeyValueCall(
                   "serializable",
                   serializable),
               KeyValueCall::toCount);
-      case Operation.CompareAndSet _, Operation.Mark _, Operation.Restore _ ->
+      case Operation.Mark _, Operation.Restore _ ->
           throw new IllegalArgumentException("No client of etcd sends " + operation);
     };
+  }
+
+  private static Map<String, Object> comparison(String key, @Nullable String expected) {
+    return expected == null
+        ? Map.of("key", key, "target", "CREATE", "result", "EQUAL", "create_revision", 0)
+        : Map.of(
+            "key", key, "target", "VALUE", "result", "EQUAL", "value", EtcdApi.toBase64(expected));
+  }
+
+  private static long versionAfter(JsonNode answer) {
+    Versioned previous = previous(answer);
+    return previous == null ? 1 : previous.version() + 1;
   }
 
   private static Versioned toCount(JsonNode answer) {
@@ -92,8 +108,8 @@ record KeyValueCall(
 
   /** The entry that a put or a delete has replaced. */
   static @Nullable Versioned previous(JsonNode answer) {
-    JsonNode pair =
-        answer.has("prev_kv") ? answer.path("prev_kv") : answer.path("prev_kvs").path(0);
+    JsonNode write = answer.has("responses") ? answer.at("/responses/0/response_put") : answer;
+    JsonNode pair = write.has("prev_kv") ? write.path("prev_kv") : write.path("prev_kvs").path(0);
     return pair.isMissingNode() ? null : EtcdApi.toEntry(pair);
   }
 

@@ -30,6 +30,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.ToleranceLevel;
+import io.lifeboat.cluster.model.WorkerTarget;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.runtime.FactWatch;
 import io.lifeboat.cluster.text.Phrase;
@@ -134,6 +135,19 @@ class EtcdClusterTest {
     assertThat(sample.keys())
         .allMatch(key -> key.values().size() == 1 && key.values().getFirst().nodes().size() == 3);
     assertThat(sample.keys().getLast().values().getFirst().value()).isEqualTo("striped");
+  }
+
+  @Test
+  void standbyWorkerTakesOverTheLease() {
+    start(CONFIG);
+    carryOut(new OperatorCommand.StartWorkers(3_000, 2_000, 300));
+    facts.await(Fact.LedgerWritten.class, write -> write.token() == 1);
+
+    carryOut(
+        new NemesisCommand.KillWorker(
+            WorkerTarget.valueOf(facts.all(Fact.LedgerWritten.class).getFirst().worker()), 0));
+
+    assertThat(facts.await(Fact.LedgerWritten.class, write -> write.token() > 1).stale()).isFalse();
   }
 
   @Test
