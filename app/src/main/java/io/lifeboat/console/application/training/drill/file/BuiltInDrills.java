@@ -66,8 +66,14 @@ public final class BuiltInDrills {
         "etcd-defragment",
         "etcd-rotate",
         "etcd-upgrade"),
-    SITES(CourseMsg.CHAPTER_SITES, "the-far-leader", "a-site-goes-dark", "move-to-three-sites"),
-    WORKERS(CourseMsg.CHAPTER_WORKERS, "the-late-write", "the-impatient-worker", "etcd-lost-lock");
+    SITES(
+        CourseMsg.CHAPTER_SITES,
+        "the-far-leader",
+        "a-site-goes-dark",
+        "move-to-three-sites",
+        "the-late-write",
+        "the-impatient-worker",
+        "etcd-lost-lock");
 
     private final CourseMsg title;
 
