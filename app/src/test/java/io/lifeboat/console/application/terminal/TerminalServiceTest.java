@@ -22,6 +22,7 @@ import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.SwitchName;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.cluster.text.Phrase;
 import io.lifeboat.console.application.state.DamageRun;
 import io.lifeboat.console.application.state.LoggedCommand;
 import io.lifeboat.console.application.state.reducer.ConsoleStore;
@@ -60,7 +61,11 @@ class TerminalServiceTest {
         visible instanceof TraineeCluster
             ? ConsoleStore.ofTrainee(visible)
             : ConsoleStore.of(visible);
-    service = new TerminalService(visible, store, (ClientPort) cluster, () -> restriction);
+    ClientPort clients =
+        real instanceof ClientPort port
+            ? port
+            : ClientPort.unavailable(Phrase.verbatim("no ledger"));
+    service = new TerminalService(visible, store, clients, () -> restriction);
     expect(Result.DONE, Kind.STATUS, "");
     real.start().toCompletableFuture().join();
   }
@@ -215,9 +220,11 @@ class TerminalServiceTest {
   void hiddenClusterGivesOneAnswerToEverything() {
     start(new ScriptedCluster(3, true));
     restriction = Restriction.CLUSTER_HIDDEN;
-    for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.ENGINE, Kind.TASK))) {
+    for (Kind kind : EnumSet.complementOf(EnumSet.of(Kind.ENGINE, Kind.TASK, Kind.WORK))) {
       assertThat(expect(Result.REFUSED, kind, "stop n9")).startsWith("This drill hides");
     }
+    // The trainee's program must reach the ledger, which is outside the cluster.
+    assertThat(expect(Result.REFUSED, Kind.WORK, "a 1")).contains("no ledger");
     // The tasks are not hidden, so this request goes on to the drill.
     assertThat(expect(Result.MISTAKE, Kind.TASK, "ack")).startsWith("No drill is open");
   }

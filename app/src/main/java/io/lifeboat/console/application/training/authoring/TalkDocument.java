@@ -5,8 +5,6 @@ import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.scenario.BadScenarioException;
 import io.lifeboat.cluster.scenario.JsonText;
 import io.lifeboat.cluster.text.JsonMappers;
-import io.lifeboat.console.application.check.Examples;
-import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.files.AtomicFile;
 import io.lifeboat.console.application.files.FileErrorText;
 import io.lifeboat.console.application.text.Phrases;
@@ -220,7 +218,7 @@ public final class TalkDocument {
               needed.size(),
               needed.engine().algorithm().word()));
     }
-    JsonNode source = JsonMappers.tree(Examples.find(FileKind.DEMONSTRATION, name).orElseThrow());
+    JsonNode source = BuiltInDemos.tree(name);
     return change(talk ->
         talk.append(
             source,

@@ -1,10 +1,8 @@
 package io.lifeboat.console.application.training.authoring;
 
 import com.google.common.io.MoreFiles;
-import io.lifeboat.cluster.text.JsonMappers;
-import io.lifeboat.console.application.check.Examples;
-import io.lifeboat.console.application.check.FileKind;
 import io.lifeboat.console.application.files.AtomicFile;
+import io.lifeboat.console.application.training.demo.BuiltInDemos;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -106,8 +104,7 @@ public final class TalkLibrary {
 
   /** Saves a copy of a shipped demonstration. */
   public Path addCopy(String name) throws IOException {
-    ObjectNode talk =
-        (ObjectNode) JsonMappers.tree(Examples.find(FileKind.DEMONSTRATION, name).orElseThrow());
+    ObjectNode talk = (ObjectNode) BuiltInDemos.tree(name);
     return add(name, TalkDocument.format(talk.without(List.of("id", "minutes"))));
   }
 }

@@ -1,8 +1,10 @@
 package io.lifeboat.console.application.training.demo;
 
 import io.lifeboat.cluster.scenario.JsonText;
+import io.lifeboat.cluster.text.JsonMappers;
 import io.lifeboat.console.application.files.BuiltInFile;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** The demonstrations that come with Lifeboat. */
 public final class BuiltInDemos {
@@ -23,6 +25,14 @@ public final class BuiltInDemos {
 
   public static List<Demo> all() {
     return NAMES.stream().map(BuiltInDemos::load).toList();
+  }
+
+  /** The file of a demonstration, as a tree that can be changed. */
+  public static JsonNode tree(String name) {
+    return BuiltInFile.read(
+        "demos",
+        name + ".json",
+        (file, in) -> JsonMappers.tree(JsonText.read(file, in, DemoParser.MAX_KIB)));
   }
 
   public static Demo load(String name) {
