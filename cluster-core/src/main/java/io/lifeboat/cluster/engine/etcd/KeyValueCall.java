@@ -50,7 +50,7 @@ record KeyValueCall(
                               true)))),
               answer ->
                   answer.path("succeeded").asBoolean(false)
-                      ? new Versioned(set.value(), revision(answer), versionAfter(answer))
+                      ? new Versioned(set.value(), revision(answer), countWrites(answer))
                       : null);
       case Operation.Delete _ ->
           new KeyValueCall(
@@ -96,9 +96,9 @@ record KeyValueCall(
             "key", key, "target", "VALUE", "result", "EQUAL", "value", EtcdApi.toBase64(expected));
   }
 
-  private static long versionAfter(JsonNode answer) {
+  private static long countWrites(JsonNode answer) {
     Versioned previous = previous(answer);
-    return previous == null ? 1 : previous.version() + 1;
+    return previous == null ? 1 : previous.revision() + 1;
   }
 
   private static Versioned toCount(JsonNode answer) {
