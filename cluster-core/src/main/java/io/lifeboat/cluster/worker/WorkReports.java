@@ -22,9 +22,6 @@ public final class WorkReports {
   private static final int MAX_NAME_CHARS = 24;
   private static final int MAX_PER_SECOND = 20;
 
-  /** A program counts as active for this long after a report. */
-  private static final long ACTIVE_MS = 3_000;
-
   private static final Pattern NAME =
       Pattern.compile("[\\p{L}\\p{N}._-]{1," + MAX_NAME_CHARS + "}");
 
@@ -39,7 +36,7 @@ public final class WorkReports {
   /**
    * @param token 0 once the program has gone quiet
    */
-  private record Report(long number, long token) {}
+  private record Report(long number, long token, ReportPace pace) {}
 
   WorkReports(ClusterContext context, Ledger ledger) {
     this.context = context;
@@ -51,12 +48,15 @@ public final class WorkReports {
     if (refusal != null) {
       return refusal;
     }
-    Report report = new Report(++reports, token);
-    Report before = latest.put(name, report);
+    Report before = latest.get(name);
+    long nowMs = Math.floorDiv(context.environment.nanoTime(), 1_000_000);
+    ReportPace pace = before == null ? ReportPace.first(nowMs) : before.pace.next(nowMs);
+    Report report = new Report(++reports, token, pace);
+    latest.put(name, report);
     if (before == null || before.token != token) {
       publish(name, token);
     }
-    context.schedule(ACTIVE_MS, () -> markQuiet(name, report));
+    context.schedule(pace.patienceMs(), () -> markQuiet(name, report));
     return ledger
         .write(name, token, token)
         .<ClientAnswer>map(why -> new ClientAnswer.Refused(Cause.OLDER_TOKEN, why))
@@ -86,7 +86,7 @@ public final class WorkReports {
   }
 
   private synchronized void markQuiet(String name, Report last) {
-    if (latest.replace(name, last, new Report(last.number, 0))) {
+    if (latest.replace(name, last, new Report(last.number, 0, last.pace))) {
       publish(name, 0);
     }
   }

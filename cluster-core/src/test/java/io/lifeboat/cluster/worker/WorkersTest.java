@@ -2,6 +2,7 @@ package io.lifeboat.cluster.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import io.lifeboat.cluster.client.ClientAnswer;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.Explanation;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The workers and their ledger, in simulated time. */
 @Tag("integration")
@@ -145,11 +148,35 @@ class WorkersTest {
 
       run.ok(WorkerRun.FENCE);
       assertRefused(run.report("old", 7), Explanation.TOKEN_IS_OLDER);
-      run.pass(5_000);
+      run.pass(12_000);
       assertThat(run.account().staleAccepted()).isEqualTo(1);
       assertThat(run.idleMs()).isBetween(1_700L, 2_100L);
       assertThat(run.submit(WorkerRun.START).explanation())
           .isEqualTo(Explanation.LEDGER_HAS_PROGRAM.of());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"5000 3000 4000 9000 3500", "1300 1300 2500 4500 5000 1300 8000"})
+  void slowProgramIsNotTakenForQuiet(String gapsMs) {
+    try (WorkerRun run = new WorkerRun(Algorithm.RAFT, 1)) {
+      run.report("a", 1);
+      for (String gap : Splitter.on(' ').split(gapsMs)) {
+        run.pass(Long.parseLong(gap));
+        run.report("a", 1);
+      }
+      assertThat(run.idleMs()).isZero();
+    }
+  }
+
+  @Test
+  void outageDoesNotLengthenPatience() {
+    try (WorkerRun run = new WorkerRun(Algorithm.RAFT, 1)) {
+      for (long gapMs : new long[] {1_000, 1_000, 33_000, 1_000, 13_000}) {
+        run.report("a", 1);
+        run.pass(gapMs);
+      }
+      assertThat(run.idleMs()).isBetween(39_900L, 40_200L);
     }
   }
 

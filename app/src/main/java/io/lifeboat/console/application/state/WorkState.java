@@ -14,8 +14,11 @@ import java.util.stream.Stream;
 public record WorkState(WorkAccount account, WorkLanes lanes) {
   public static final WorkState NONE = new WorkState(WorkAccount.EMPTY, WorkLanes.NONE);
 
-  /** A write counts as going on for this long, which outlasts the pauses of a usual program. */
+  /** The writes of Lifeboat's workers count as going on for this long. */
   private static final long RECENT_MICROS = 3_000_000;
+
+  /** No copy of the user's program is active for longer after its last report. */
+  private static final long REPORTED_MICROS = 20_000_000;
 
   public WorkState next(FactRecord record) {
     return new WorkState(account.next(record.fact(), record.atMicros()), lanes.next(record));
@@ -29,9 +32,20 @@ public record WorkState(WorkAccount account, WorkLanes lanes) {
     return account.idleSinceMicros() != null;
   }
 
-  /** The latest first. */
+  /** The writes that are going on. Of the user's program, that is the last of each active copy. */
   public Stream<Fact.LedgerWritten> recentWrites(long nowMicros) {
-    return lanes.writesSince(nowMicros - RECENT_MICROS).map(WorkLanes.Write::fact);
+    if (!workers().isOwnProgram()) {
+      return writesSince(nowMicros - RECENT_MICROS);
+    }
+    return workers().working().stream()
+        .flatMap(copy ->
+            writesSince(nowMicros - REPORTED_MICROS)
+                .filter(write -> write.worker().equals(copy.name()))
+                .limit(1));
+  }
+
+  private Stream<Fact.LedgerWritten> writesSince(long micros) {
+    return lanes.writesSince(micros).map(WorkLanes.Write::fact);
   }
 
   public boolean acceptsStaleWrites(long nowMicros) {
@@ -51,9 +65,7 @@ public record WorkState(WorkAccount account, WorkLanes lanes) {
   public boolean isLate(Worker worker, long nowMicros) {
     return workers().isOwnProgram()
         ? recentWrites(nowMicros)
-            .filter(write -> write.worker().equals(worker.name()))
-            .limit(1)
-            .anyMatch(Fact.LedgerWritten::stale)
+            .anyMatch(write -> write.worker().equals(worker.name()) && write.stale())
         : superseded().equals(Optional.of(worker));
   }
 

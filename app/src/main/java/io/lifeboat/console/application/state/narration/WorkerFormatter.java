@@ -177,7 +177,11 @@ public final class WorkerFormatter {
     return Stream.concat(
             Stream.of(
                 Text.of(WorkerMsg.STALE_COUNT, account.staleAccepted()),
-                Text.of(WorkerMsg.IDLE_SECONDS, account.idleMicros(state.nowMicros()) / 1_000_000)),
+                Text.of(
+                    state.work().workers().isOwnProgram()
+                        ? WorkerMsg.UNREPORTED_SECONDS
+                        : WorkerMsg.IDLE_SECONDS,
+                    account.idleMicros(state.nowMicros()) / 1_000_000)),
             Stream.of(Text.of(WorkerMsg.REFUSED_COUNT, account.refused()))
                 .filter(_ -> account.refused() > 0))
         .toList();

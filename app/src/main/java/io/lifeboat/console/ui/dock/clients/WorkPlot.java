@@ -47,6 +47,32 @@ record WorkPlot(WorkRows work, ServicePlot axis, I18n i18n, Palette palette, Fon
           isUsual ? 1 : 2,
           rowHeight - GAP - 2 * inset);
     }
+    nameTicks(g, y, rowHeight - GAP, nameWidth);
+  }
+
+  /** Writes what a series of unusual ticks means in front of it, where that covers no other. */
+  private void nameTicks(GraphicsContext g, double top, double height, double left) {
+    double freeFrom = left;
+    for (WorkLanes.Write write : work.writes().reversed()) {
+      if (write.fact().stale() || !write.fact().accepted()) {
+        boolean isAccepted = write.fact().accepted();
+        String word = i18n.text(isAccepted ? WorkerMsg.TICK_STALE : WorkerMsg.TICK_REFUSED);
+        double x = axis.x(write.atMicros()) - GAP;
+        double from = x - Fonts.width(word, font) - 2 * GAP;
+        if (from >= freeFrom) {
+          g.setFill(palette.plot());
+          g.fillRect(from, top, x - from, height);
+          Canvases.setTextStyle(
+              g,
+              font,
+              isAccepted ? palette.alarm() : palette.notice(),
+              TextAlignment.LEFT,
+              VPos.CENTER);
+          g.fillText(word, from + GAP, top + height / 2);
+        }
+        freeFrom = x + 2 * GAP;
+      }
+    }
   }
 
   private void drawName(GraphicsContext g, Text name, double middle, double width) {
