@@ -2,18 +2,26 @@ package io.lifeboat.console.gui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lifeboat.console.application.text.Language;
 import io.lifeboat.console.application.training.authoring.TalkDocument;
 import io.lifeboat.console.application.training.authoring.TalkRecording;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.incident.DemoFiles;
+import io.lifeboat.console.application.training.speaker.ScreenChoice.Area;
+import io.lifeboat.console.ui.stage.speaker.SpeakerWindow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javafx.scene.image.ImageView;
 import javafx.scene.input.KeyCode;
+import javafx.stage.Window;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class OwnTalksTest extends OwnTalkWindow {
   private Path save(String text) throws IOException {
@@ -88,6 +96,51 @@ class OwnTalksTest extends OwnTalkWindow {
 
     Files.writeString(file, text.replace("\"Before\"", "\"x\", \"heal\": true"));
     await("a new cluster", () -> presented.size() == 1);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Language.class)
+  void editorOpensInSpeakersViewAndFits(Language language) throws Exception {
+    Path file = studio.library().addCopy("a-leader-dies");
+    Demo talk = new TalkDocument(file).demo().orElseThrow();
+    List<Area> screens = List.of(new Area(0, 0, 900, 640), new Area(900, 0, 1020, 700));
+    CompletableFuture<SpeakerWindow> speaker = new CompletableFuture<>();
+    language(language);
+    onFx(() -> {
+      console()
+          .window()
+          .startTalk(
+              talk.from(1),
+              _ -> {},
+              presented::add,
+              link -> {
+                speaker.complete(new SpeakerWindow(link, () -> screens));
+                return speaker.resultNow();
+              });
+      return true;
+    });
+    try {
+      await("the stage on its screen", () -> stage().isFullScreen());
+      press(KeyCode.F11);
+      await("the stage's place", () -> !stage().isFullScreen() && stage().getX() == 900);
+      type("e");
+      Window view = onFx(() -> speaker.resultNow().shown().orElseThrow());
+      await(
+          "the editor in the view",
+          () -> isThere("talk-editor") && find("talk-editor").getScene().getWindow().equals(view));
+      fill("talk-caption", "Typed");
+
+      awaitFrames();
+      shot("talk-editor-in-view-" + language);
+      assertThat(onFx(() -> Clipping.in(view.getScene()))).isEmpty();
+      press(KeyCode.ESCAPE);
+      await("the typed caption", () -> textOf("caption-title").equals("Typed"));
+    } finally {
+      onFx(() -> {
+        speaker.resultNow().close();
+        return true;
+      });
+    }
   }
 
   @Test

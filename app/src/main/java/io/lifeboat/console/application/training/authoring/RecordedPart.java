@@ -11,6 +11,7 @@ import io.lifeboat.console.application.training.demo.Demo.Condition;
 import io.lifeboat.console.application.training.demo.DemoParser;
 import io.lifeboat.console.application.training.demo.StagePicture;
 import io.lifeboat.console.application.training.demo.WaitCondition;
+import io.lifeboat.console.application.training.drill.file.RecordedSteps;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;

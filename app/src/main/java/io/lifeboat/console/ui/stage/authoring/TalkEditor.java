@@ -161,7 +161,7 @@ public final class TalkEditor extends StackPane {
     Optional<ExportJob> job = studio.exportOf(document.file());
     place.setText(
         document.demo().map(demo -> i18n.text(TalkMsg.LENGTH, demo.minutes()) + " · ").orElse("")
-            + i18n.text(TalkMsg.SAVED_IN, document.file()));
+            + i18n.text(TalkMsg.SAVED_IN, document.file().getFileName()));
     boolean isExporting = job.filter(ExportJob::isRunning).isPresent();
     Labels.showOrHide(exported, i18n, job.map(ExportJob::status).orElse(null));
     Labels.setShown(progress, isExporting);

@@ -1,35 +1,29 @@
 package io.lifeboat.console.application.training.drill.file;
 
-import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.ClusterConfig;
 import io.lifeboat.cluster.command.Actor;
 import io.lifeboat.cluster.command.Arguments;
 import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.CommandKind;
-import io.lifeboat.cluster.command.CommandType;
 import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.fault.Faults;
 import io.lifeboat.cluster.model.Algorithm;
 import io.lifeboat.cluster.model.EngineKind;
-import io.lifeboat.cluster.model.Link;
-import io.lifeboat.cluster.model.LinkEffect;
 import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.text.JsonMappers;
+import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.MalfunctionKind;
 import io.lifeboat.console.application.state.reducer.ConsoleReducer;
-import io.lifeboat.console.application.text.EnumNames;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Creates a drill from the faults in a run. Each fault becomes a malfunction with its time and
@@ -40,7 +34,7 @@ public final class RecordingToDrillConverter {
   private static final long MICROS_PER_MS = 1_000;
   private static final long ROUND_MS = 100;
   private static final long AFTER_MS = 180_000;
-  private static final long LOAD_MS = 60_000;
+
   private static final long CUE_AFTER_MS = 3_000;
   private static final long REPAIR_MS = 4_000;
   private static final long WRITE_AFTER_MS = 200;
@@ -51,7 +45,7 @@ public final class RecordingToDrillConverter {
   private RecordingToDrillConverter() {}
 
   /** One command that injected a fault. */
-  private record InjectedFault(long atMicros, MalfunctionKind kind, Map<String, Object> step) {}
+  private record InjectedFault(long atMicros, MalfunctionKind kind, ObjectNode step) {}
 
   /**
    * The text of a drill; empty when there was no fault that a drill can repeat.
@@ -67,7 +61,7 @@ public final class RecordingToDrillConverter {
       if (record.fact() instanceof Fact.CommandRequested request && request.actor() == actor) {
         NodeId leader = reducer.state().service().leader();
         MalfunctionKind kind = MalfunctionKind.of(request.command(), leader).orElse(null);
-        Map<String, Object> step = kind == null ? null : toStep(request.command(), leader);
+        ObjectNode step = kind == null ? null : toStep(request.command(), reducer.state());
         if (kind != null && step != null) {
           broken.add(new InjectedFault(record.atMicros(), kind, step));
         }
@@ -99,8 +93,8 @@ public final class RecordingToDrillConverter {
 
   /** The text of a drill in which one node is killed, frozen or isolated at this time. */
   public static String template(MalfunctionKind kind, long atMs) {
-    Map<String, Object> step =
-        createStep(
+    ObjectNode step =
+        RecordedSteps.step(
             switch (kind) {
               case LEADER_KILLED, NODE_KILLED -> "kill";
               case NODE_FROZEN -> "freeze";
@@ -119,96 +113,25 @@ public final class RecordingToDrillConverter {
   // Steps
 
   /** Null if a drill cannot repeat the command, or its diagnosis would be unclear. */
-  private static @Nullable Map<String, Object> toStep(Command command, @Nullable NodeId leader) {
-    if (Faults.describe(command).filter(fault -> !fault.isDrafted()).isPresent()) {
+  private static @Nullable ObjectNode toStep(Command command, ConsoleState state) {
+    List<ObjectNode> steps = new RecordedSteps(state, true).of(command);
+    if (steps.size() != 1
+        || Faults.describe(command).filter(fault -> !fault.isDrafted()).isPresent()
+        || (command instanceof NemesisCommand.DisturbLinks c && !c.kinds().isEmpty())) {
       return null;
     }
-    return command instanceof NemesisCommand.DisturbLinks c
-        ? createLinkStep(c)
-        : createDescribedStep(command, leader);
-  }
-
-  private static Map<String, Object> createDescribedStep(Command command, @Nullable NodeId leader) {
-    CommandType kind = CommandType.of(command);
-    Arguments arguments = Arguments.of(command);
-    Map<String, Object> step = createStep(kind.word());
-    if (kind.description().targets().isNode()) {
-      // The leader is named by its role, because another node may lead next time.
-      step.put("target", arguments.node().equals(leader) ? "leader" : arguments.node().value());
+    ObjectNode step = steps.getFirst();
+    // The leader is named by its role, because another node may lead next time.
+    if (step.has("target") && Arguments.of(command).node().equals(state.service().leader())) {
+      step.put("target", "leader");
     }
-    switch (command) {
-      case NemesisCommand.PartitionNodes c ->
-          step.put("groups", List.of(names(c.groupA()), names(c.groupB())));
+    return switch (command) {
       // The damaged record's index need not exist next time.
-      case NemesisCommand.DamageFiles c -> step.put("damage", EnumNames.kebabCase(c.damage()));
-      default ->
-          kind.description()
-              .parameters()
-              .forEach(each -> step.put(each.name(), arguments.values().get(each.name())));
-    }
-    if (command instanceof NemesisCommand.Overload load) {
-      Optional.ofNullable(load.retries())
-          .ifPresent(mode -> step.put("retries", EnumNames.kebabCase(mode)));
-      Optional.ofNullable(load.searchPercent())
-          .ifPresent(share -> step.put("searchPercent", share));
-    }
-    long durationMs = command instanceof NemesisCommand.Inject fault ? fault.durationMs() : 0;
-    boolean addsLoad = ImmutableSet.of("load-burst", "overload").contains(kind.word());
-    return withDuration(step, addsLoad && durationMs == 0 ? LOAD_MS : durationMs);
-  }
-
-  private static Map<String, Object> createStep(String word) {
-    Map<String, Object> step = new LinkedHashMap<>();
-    step.put("atMs", 0L);
-    step.put("do", word);
-    return step;
-  }
-
-  private static Map<String, Object> withDuration(Map<String, Object> step, long durationMs) {
-    if (durationMs > 0) {
-      step.put("durationMs", durationMs);
-    }
-    return step;
-  }
-
-  private static List<String> names(Collection<NodeId> nodes) {
-    return new TreeSet<>(nodes).stream().map(NodeId::value).toList();
-  }
-
-  /** Only an effect that is equal on all links between two groups can be repeated. */
-  private static @Nullable Map<String, Object> createLinkStep(NemesisCommand.DisturbLinks c) {
-    if (!c.kinds().isEmpty() || c.links().isEmpty()) {
-      return null;
-    }
-    Set<NodeId> from = new TreeSet<>();
-    Set<NodeId> to = new TreeSet<>();
-    c.links().forEach(link -> from.add(link.from()));
-    c.links().forEach(link -> to.add(link.to()));
-    boolean both = from.equals(to) && from.size() == 2;
-    if (!both && (from.size() != 1 || c.links().size() != to.size())) {
-      return null;
-    }
-    Link first = c.links().iterator().next();
-    LinkEffect effect = c.effect();
-    Map<String, Object> step = createStep(CommandType.of(c).word());
-    step.put("from", first.from().value());
-    step.put("to", both ? first.to().value() : names(to));
-    step.put("both", both);
-    if (effect.cut()) {
-      step.put("cut", true);
-    }
-    putIfPositive(step, "delayMs", effect.delayMs());
-    putIfPositive(step, "jitterMs", effect.jitterMs());
-    if (effect.lossPercent() > 0) {
-      step.put("lossPercent", effect.lossPercent());
-    }
-    return step.size() <= 5 ? null : withDuration(step, c.durationMs());
-  }
-
-  private static void putIfPositive(Map<String, Object> step, String name, int value) {
-    if (value > 0) {
-      step.put(name, value);
-    }
+      case NemesisCommand.DamageFiles _ -> step.retain("do", "target", "damage");
+      case NemesisCommand.Overload c when c.durationMs() == 0 ->
+          step.put("durationMs", RecordedSteps.LOAD_MS);
+      default -> step;
+    };
   }
 
   // The text
@@ -222,8 +145,7 @@ public final class RecordingToDrillConverter {
     for (InjectedFault each : broken) {
       long at = firstMs + (each.atMicros() - first) / MICROS_PER_MS / ROUND_MS * ROUND_MS;
       last = Math.max(last, at);
-      Map<String, Object> step = new LinkedHashMap<>(each.step());
-      step.put("atMs", at);
+      ObjectNode step = timed(at, each.step());
       List<Object> steps = new ArrayList<>(List.of(step));
       String key = LASTING_KEY + (malfunctions.size() + 1);
       if (each.kind() == MalfunctionKind.SILENT_CHANGE) {
@@ -254,6 +176,10 @@ public final class RecordingToDrillConverter {
     drill.put("malfunctions", malfunctions);
     tasksAndRule(last - firstMs + CUE_AFTER_MS, last + AFTER_MS).forEachEntry(drill::put);
     return drill;
+  }
+
+  private static ObjectNode timed(long atMs, ObjectNode step) {
+    return step.objectNode().put("atMs", atMs).setAll(step);
   }
 
   /** The fields that every draft has. */
@@ -288,12 +214,10 @@ public final class RecordingToDrillConverter {
     return JsonMappers.ONE_LINE.readTree(fields);
   }
 
-  private static Map<String, Object> createWriteStep(String key, long atMs) {
-    Map<String, Object> write = createStep(CommandKind.CLIENT_WRITE.word());
-    write.put("atMs", atMs);
-    write.put("key", key);
-    write.put("value", "1250");
-    return write;
+  private static ObjectNode createWriteStep(String key, long atMs) {
+    return timed(
+        atMs,
+        RecordedSteps.step(CommandKind.CLIENT_WRITE.word()).put("key", key).put("value", "1250"));
   }
 
   private static Map<String, Object> phrase(String english, String chinese) {

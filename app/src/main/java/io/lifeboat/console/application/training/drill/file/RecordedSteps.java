@@ -1,4 +1,4 @@
-package io.lifeboat.console.application.training.authoring;
+package io.lifeboat.console.application.training.drill.file;
 
 import com.google.common.collect.ImmutableSet;
 import io.lifeboat.cluster.command.Arguments;
@@ -31,23 +31,28 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Writes a command as the steps of a talk. They name nodes by their roles in this state, because
- * other nodes will have those roles next time.
+ * Writes a command as the steps of a talk or a drill. They name nodes by their roles in this state,
+ * because other nodes will have those roles next time.
  *
  * @param namesNodes whether they use no roles
  */
-record RecordedSteps(ConsoleState state, boolean namesNodes) {
+public record RecordedSteps(ConsoleState state, boolean namesNodes) {
+  /** How long a load lasts that was added until further notice, where a step needs an end. */
+  static final long LOAD_MS = 60_000;
+
   private static final JsonMapper JSON = JsonMappers.ONE_LINE;
   private static final String FOLLOWER = Target.ByRole.FOLLOWER.word();
 
-  /** Empty if a talk cannot repeat the command. */
-  List<ObjectNode> of(Command command) {
+  /** Empty if no step can repeat the command. */
+  public List<ObjectNode> of(Command command) {
     return switch (command) {
       case NemesisCommand.RevertFault _ ->
           state.faults().size() == 1 ? List.of(step("heal-all"), step("rearm")) : List.of();
       case NemesisCommand.PartitionNodes c -> List.of(partition(c));
       case NemesisCommand.DisturbLinks c -> onLinks(c, c.links());
       case NemesisCommand.HoldMessages c -> onLinks(c, c.links());
+      case NemesisCommand.LoadBurst c when c.durationMs() == 0 ->
+          List.of(described(c).put("durationMs", LOAD_MS));
       case OperatorCommand.SetWorkload c -> List.of(workload(c.settings()));
       case SwitchCommand.ChooseLevel c when c.level() == null ->
           List.of(described(c).put("level", "auto"));
@@ -59,7 +64,7 @@ record RecordedSteps(ConsoleState state, boolean namesNodes) {
     };
   }
 
-  static ObjectNode step(String word) {
+  public static ObjectNode step(String word) {
     return JSON.createObjectNode().put("do", word);
   }
 
