@@ -117,7 +117,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <jmustache.version>1.17</jmustache.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
-    <controlsfx.version>11.2.6</controlsfx.version>
+    <controlsfx.version>11.2.7</controlsfx.version>
     <atlantafx.version>2.1.0</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
     <richtextfx.version>0.11.7</richtextfx.version>

@@ -21,6 +21,7 @@
     <packaging.test.skip>false</packaging.test.skip>
     <image.skip>false</image.skip>
     <image.smoke.skip>${image.skip}</image.smoke.skip>
+    <image.cache.skip>${image.skip}</image.cache.skip>
     <deb.skip>true</deb.skip>
     <deb.message>No .deb: it needs fakeroot and dpkg-deb (apt-get install fakeroot dpkg). The image is in ${image.directory}.</deb.message>
   </properties>
@@ -246,7 +247,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${image.skip}</skip>
+              <skip>${image.cache.skip}</skip>
               <arguments>
                 <argument>-classpath</argument>
                 <classpath/>
@@ -457,6 +458,8 @@
       </activation>
       <properties>
         <image.icon>${project.basedir}/icons/lifeboat.ico</image.icon>
+        <!-- The installer would change the times of the jars, and Java would refuse the start cache. -->
+        <image.cache.skip>true</image.cache.skip>
       </properties>
       <build>
         <plugins>
@@ -486,8 +489,9 @@
                   <type>MSI</type>
                   <appImage>${image.directory}</appImage>
                   <destination>${dist.directory}</destination>
-                  <!-- Not the default, which is the folder of the user's data: removing or upgrading deletes this folder. -->
-                  <installDir>Programs\Lifeboat</installDir>
+                  <!-- Not the default, which is the folder of the user's data: removing or upgrading deletes this folder.
+                    One level only, because jpackage does not remove a parent, which WiX's check ICE64 rejects. -->
+                  <installDir>Lifeboat-Console</installDir>
                   <winMenu>true</winMenu>
                   <winMenuGroup>Lifeboat</winMenuGroup>
                   <winPerUserInstall>true</winPerUserInstall>
@@ -515,6 +519,8 @@
       <properties>
         <image.directory>${project.build.directory}/image/lifeboat.app</image.directory>
         <image.icon>${project.basedir}/icons/lifeboat.icns</image.icon>
+        <!-- The installer would change the times of the jars, and Java would refuse the start cache. -->
+        <image.cache.skip>true</image.cache.skip>
       </properties>
       <build>
         <plugins>

@@ -19,7 +19,7 @@ jobs:
       matrix:
         include:
           - { os: ubuntu-24.04, java: 25, command: ./lifeboat test }
-          - { os: ubuntu-24.04, java: 25, command: ./lifeboat test, etcd: v3.7.1 }
+          - { os: ubuntu-24.04, java: 25, command: ./lifeboat test, etcd: v3.7.5 }
           - { os: macos-15, java: 25, command: ./lifeboat test }
           - { os: windows-2025, java: 25, command: .\lifeboat.cmd test }
           # The newest JDK, without the gates as in a user's first start: they depend on the compiler's internals.
@@ -28,7 +28,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: "${{ matrix.java }}", cache: maven }
       # Without etcd, the tests of that engine are skipped.
       - if: runner.os == 'Linux'
@@ -44,12 +44,12 @@ jobs:
     strategy:
       fail-fast: false
       # The distribution's etcd, and an official release.
-      matrix: { etcd: ["", v3.7.1] }
+      matrix: { etcd: ["", v3.7.5] }
     runs-on: ubuntu-24.04
     timeout-minutes: 350
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: 25, cache: maven }
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 shellcheck busybox etcd-server etcd-client prometheus strace
       - if: matrix.etcd
@@ -58,9 +58,11 @@ jobs:
       - run: ./lifeboat test --all
 
   package:
-    if: github.event_name == 'push' && startsWith(github.ref, 'refs/tags/v')
+    # A run by hand builds the packages too, so that a tag is not their first trial.
+    if: github.event_name == 'workflow_dispatch' || (github.event_name == 'push' && github.ref_type == 'tag')
     needs: test
     strategy:
+      fail-fast: false
       matrix:
         include:
           - { os: ubuntu-24.04, profile: portable, kind: zip }
@@ -78,13 +80,14 @@ jobs:
       SUFFIX: ${{ matrix.suffix }}
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: 25, cache: maven }
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends libpangoft2-1.0-0 fakeroot qemu-user
       - name: Build
         run: |
-          version=${GITHUB_REF_NAME#v}
+          version=$(sed -n 's|.*<revision>\(.*\)</revision>.*|\1|p' pom.xml)
+          [ "$GITHUB_REF_TYPE" != tag ] || version=${GITHUB_REF_NAME#v}
           ./mvnw -B "-P$PROFILE" -DskipTests "-Drevision=$version" package
           mkdir files
           # jpackage gives both .dmg files the same name.
@@ -98,7 +101,29 @@ jobs:
           LIFEBOAT_JAVA_OPTS: -Dglass.platform=Headless -Dprism.order=sw
         run: |
           unzip -q files/*.zip -d "$RUNNER_TEMP/archive"
-          "$RUNNER_TEMP/archive/lifeboat-${GITHUB_REF_NAME#v}/lifeboat" smoke
+          "$RUNNER_TEMP"/archive/lifeboat-*/lifeboat doctor
+          "$RUNNER_TEMP"/archive/lifeboat-*/lifeboat smoke
+      - name: Install the Debian package
+        if: matrix.kind == 'deb'
+        run: |
+          sudo apt-get install -y --no-install-recommends ./files/*.deb
+          lifeboat doctor --json | tee "$RUNNER_TEMP/doctor.json"
+          grep -q '"start_cache" : true' "$RUNNER_TEMP/doctor.json"
+      - name: Install the disk image
+        if: matrix.kind == 'dmg'
+        run: |
+          hdiutil attach -nobrowse -mountpoint "$RUNNER_TEMP/volume" files/*.dmg
+          cp -R "$RUNNER_TEMP/volume/lifeboat.app" /Applications
+          hdiutil detach "$RUNNER_TEMP/volume"
+          /Applications/lifeboat.app/Contents/MacOS/lifeboat doctor
+      - name: Install the Windows package
+        if: matrix.kind == 'msi'
+        shell: pwsh
+        run: |
+          $package = (Get-Item files\*.msi).FullName
+          $installer = Start-Process msiexec -ArgumentList '/i', "`"$package`"", '/qn' -Wait -PassThru
+          if ($installer.ExitCode -ne 0) { exit $installer.ExitCode }
+          & "$env:LOCALAPPDATA\Lifeboat-Console\lifeboat-cli.exe" doctor
       - name: Run the image on an old processor
         if: matrix.kind == 'deb'
         run: sh packaging/linux/try-old-processor.sh packaging/target/image/lifeboat
@@ -106,6 +131,8 @@ jobs:
         with: { name: "${{ matrix.kind }}${{ matrix.suffix }}", path: files, if-no-files-found: error }
 
   release:
+    # One package that fails does not hold back the others. The draft then lacks its file.
+    if: ${{ !cancelled() && github.event_name == 'push' && needs.package.result != 'skipped' }}
     needs: package
     runs-on: ubuntu-24.04
     permissions:

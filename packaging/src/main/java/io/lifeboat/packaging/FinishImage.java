@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The last step in building an application image; no jar in it may change afterwards. It runs the
- * image to create the startup cache (JEP 483, 514), and configures the launcher to use it.
+ * The last step in building the application image for Linux; no jar in it may change afterwards. It
+ * runs the image to create the startup cache (JEP 483, 514), and configures the launcher to use it.
  *
  * <p>JDK 25 does not always notice that a jar differs from the one that the cache was trained with
  * (JDK-8377932), so the cache is trained only here, once. The JDK does compare the jars'
@@ -88,24 +88,22 @@ final class FinishImage {
     }
   }
 
-  /** A launcher's settings with the cache. jpackage ends its lines as the system does. */
+  /** A launcher's settings with the cache. Java crashes on a damaged one unless it verifies it. */
   static String withCache(String settings, String cache) {
-    String end = settings.contains("\r\n") ? "\r\n" : "\n";
-    String heading = "[JavaOptions]" + end;
+    String heading = "[JavaOptions]\n";
     if (!settings.contains(heading)) {
       throw new BuildFailure("no " + heading.strip() + " in:\n" + settings);
     }
     return settings.replace(
         heading,
         heading
-            + "java-options=-XX:AOTCache=$APPDIR/"
-            + cache
-            + end
-            // Without this check, Java crashes on a damaged cache.
-            + "java-options=-XX:+VerifySharedSpaces"
-            + end
-            + "java-options=-Xlog:aot*=off"
-            + end);
+            +
+"""
+java-options=-XX:AOTCache=$APPDIR/%s
+java-options=-XX:+VerifySharedSpaces
+java-options=-Xlog:aot*=off
+"""
+                .formatted(cache));
   }
 
   /** Lists the largest files of the image and its total size. */

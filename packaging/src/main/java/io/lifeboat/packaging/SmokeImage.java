@@ -27,7 +27,7 @@ final class SmokeImage {
     requireRegionalData(image, environment);
     String examined = run(image, environment, "doctor", "--json");
     require(examined, "\"packaged\" : true");
-    require(examined, "\"start_cache\" : true");
+    require(examined, "\"start_cache\" : " + Files.exists(image.cache()));
 
     Path loaded = home.resolve("classes.log");
     String console =
