@@ -24,8 +24,9 @@ class CourseInDocsTest {
   private static final Pattern TABLE_ROW = Pattern.compile("(?m)^\\| \\d+ \\| `[a-z-]+`");
   private static final Pattern LESSON =
       Pattern.compile("Drill \\d+: \\*[^*]+\\* \\([\\d.]+ min\\)");
-  private static final Pattern QUESTION = Pattern.compile("(?m)^\\| \\d+(?= \\| [^|]+\\? \\|)");
-  private static final Pattern OPTIONAL = Pattern.compile("(?m)^\\| (\\d+) \\|.*, optional \\|$");
+  private static final Pattern QUESTION =
+      Pattern.compile("(?m)^\\| \\d+(?= \\| `.*\\| [^|]+\\? \\|$)");
+  private static final Pattern OPTIONAL = Pattern.compile("(?m)^\\| (\\d+) \\|.*, optional \\|");
   private static final Pattern SLOT = Pattern.compile("(?m)^\\| \\d\\d:\\d\\d \\| (\\d+) \\|");
   private static final Pattern BLIND =
       Pattern.compile("on-call( --engine etcd)? --seed (\\d+)`, which draws `([a-z-]+)`");
