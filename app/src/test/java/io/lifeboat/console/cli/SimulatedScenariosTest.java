@@ -87,7 +87,7 @@ class SimulatedScenariosTest {
 
     play.assertChecksHold();
     play.assertOutcomesAddUp();
-    String unsent = " [1-9][\\d,]{2,} not sent";
+    String unsent = " [1-9][\\d,]{2,} dropped by clients";
     assertThat(play.run().output())
         .containsPattern("% of the requests were served.*\\R.*" + unsent);
     assertThat(CommandRun.outputOf("report", play.recording().toString(), "--format", "html"))

@@ -62,7 +62,7 @@ class ClientsTabTest extends GuiTest {
 
     await("the losses", () -> textOf("clients-missed").equals("1,500"));
     assertThat(find("clients-missed").getParent().getAccessibleHelp())
-        .contains("of the requests were served", "800 not sent");
+        .contains("of the requests were served", "800 dropped by clients");
     assertThat(textOf("clients-served")).isEqualTo("25 %");
     assertThat(textOf("clients-latency")).isEqualTo("9 ms");
     assertThat(find("clients-chart").getAccessibleText()).contains("Kill n3", "n1 led for");
@@ -70,7 +70,9 @@ class ClientsTabTest extends GuiTest {
     hoverAt("clients-chart", 0.95, 0.6);
     await(
         "one second",
-        () -> String.valueOf(find("clients-chart").getAccessibleHelp()).contains("40 not sent"));
+        () ->
+            String.valueOf(find("clients-chart").getAccessibleHelp())
+                .contains("40 dropped by clients"));
 
     click("show-degradation");
     await("the stream", () -> textOf("outcome-not-sent").equals("40 / s"));
@@ -160,7 +162,7 @@ class ClientsTabTest extends GuiTest {
     });
 
     await("no losses", () -> textOf("clients-missed").equals("0"));
-    assertThat(find("clients-chart").getAccessibleText()).doesNotContain("not sent");
+    assertThat(find("clients-chart").getAccessibleText()).doesNotContain("dropped by clients");
   }
 
   private String stageCaption() {

@@ -114,7 +114,7 @@ class DegradationTest extends GuiTest {
     click("degrade-shed-batch");
 
     awaitAsked(DegradeSwitch.SHED_BATCH, SwitchPosition.FORCED_ON, true);
-    await("said", () -> textOf("degrade-shed-batch-line").contains("only on this gateway"));
+    await("said", () -> textOf("degrade-shed-batch-line").contains("stored once a quorum returns"));
   }
 
   @Test

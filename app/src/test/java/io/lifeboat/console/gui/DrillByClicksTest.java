@@ -288,6 +288,7 @@ class DrillByClicksTest extends GuiTest {
     shot("first-drill-calm");
     assertInSight("diagnose");
     acknowledge();
+    assertThat(isThere("what-to-do")).as("the advice outlasts the acknowledgement").isTrue();
     String killed = whoIsDown();
     diagnose(killed);
     assertInSight("restore");

@@ -67,7 +67,7 @@ class PolicyPanelTest extends GuiTest {
                   measurements,
                   () -> active,
                   activated::add);
-          PolicyPanel panel = new PolicyPanel(policies, i18n, files, new Pane());
+          PolicyPanel panel = new PolicyPanel(policies, i18n, files, new Pane(), () -> true);
           timer =
               new AnimationTimer() {
                 @Override

@@ -85,7 +85,7 @@ class ServicePlotTest extends GuiTest {
 
     assertThat(plot.describeAt(74, 50).lines())
         .containsExactly("In 1 s:", "100 served late (over 250 ms)", "No answers for 0.6 s");
-    assertThat(plot.describeAt(84, 50)).contains("40 not sent", "70 retries");
+    assertThat(plot.describeAt(84, 50)).contains("40 dropped by clients", "70 retries");
     assertThat(plot.describeAt(400, 50)).isEmpty();
     assertThat(plot.describeAll()).contains("highest load was 170", "Answers stopped once.");
   }
@@ -129,7 +129,9 @@ class ServicePlotTest extends GuiTest {
   void narrowLegendKeepsLateLimitAndRetries() throws Exception {
     ServicePlot plot = onFx(() -> plot(List.of(), Language.ENGLISH, Theme.LIGHT));
 
-    assertThat(onFx(() -> plot.legendNames(1_200))).hasSize(9).contains("refused", "not sent");
+    assertThat(onFx(() -> plot.legendNames(1_200)))
+        .hasSize(9)
+        .contains("refused", "dropped by clients");
     assertThat(onFx(() -> plot.legendNames(480)))
         .contains("served late (over 250 ms)", "not served", "retries", "no answers")
         .doesNotContain("refused");

@@ -175,7 +175,7 @@ class TrafficWindowTest extends GuiTest {
     await("an empty queue", () -> textOf("flow-queue").startsWith("Gateway: 0 waiting"));
     click("degrade-queue-writes");
     await("held writes", () -> textOf("flow-queue").matches("Gateway: \\d{3} waiting.*"));
-    assertThat(textOf("degrade-queue-writes-line")).contains("only on this gateway");
+    assertThat(textOf("degrade-queue-writes-line")).contains("stored once a quorum returns");
     assertThat(textOf("flow-note")).startsWith("There is no quorum");
     assertThat(state().degradation().isOn(DegradeSwitch.READ_ONLY)).isTrue();
     click("show-cluster");

@@ -3,6 +3,7 @@ package io.lifeboat.console.application.state;
 import io.lifeboat.cluster.account.Requests;
 import io.lifeboat.cluster.account.ServiceAccount;
 import io.lifeboat.cluster.degradation.ShopRequest;
+import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestCounts;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.state.timeline.FaultSpan;
@@ -10,6 +11,7 @@ import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.application.text.ShopMsg;
 import io.lifeboat.console.application.text.Text;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -148,5 +150,10 @@ public record CustomerExperience(
       case PARTLY_FAILS -> Text.of(ShopMsg.PARTLY_FAILS, failedPercent);
       case NOT_AVAILABLE -> Text.of(ShopMsg.NOT_AVAILABLE);
     };
+  }
+
+  /** The shop's name for this class of requests; empty if it sends none of them. */
+  public static Optional<Text> nameOf(RequestClass request) {
+    return ShopRequest.of(request.kind(), request.priority()).map(NAMES::text);
   }
 }

@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.shell;
 
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.alarm.AlarmKey;
+import io.lifeboat.console.application.state.alarm.AlarmLine;
 import io.lifeboat.console.application.text.ClientsMsg;
 import io.lifeboat.console.application.text.PlanMsg;
 import io.lifeboat.console.application.training.drill.play.DrillController;
@@ -186,7 +187,17 @@ final class ConsolePanels {
       registry.select(SideTabs.PLAN);
     } else {
       context.navigator().open(Dock.ALARMS);
-      dock.selectAlarm(alarm);
+      dock.selectAlarm(
+          alarm != null
+              ? alarm
+              : context
+                  .display()
+                  .latest()
+                  .visibleAlarms()
+                  .standing()
+                  .map(AlarmLine::key)
+                  .findFirst()
+                  .orElse(null));
     }
   }
 

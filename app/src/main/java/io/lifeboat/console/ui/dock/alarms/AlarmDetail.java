@@ -72,7 +72,7 @@ final class AlarmDetail extends VBox {
       shelve.put(each, button);
       row.getChildren().add(button);
     }
-    row.getChildren().add(unshelve);
+    row.getChildren().addAll(unshelve, Labels.line(i18n.bind(AlarmBoardMsg.SHELVE_MEANS), "muted"));
     return row;
   }
 

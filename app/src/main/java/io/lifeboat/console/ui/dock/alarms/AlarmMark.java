@@ -3,9 +3,7 @@ package io.lifeboat.console.ui.dock.alarms;
 import io.lifeboat.console.application.state.alarm.AlarmPriority;
 import io.lifeboat.console.application.state.alarm.AlarmState;
 import io.lifeboat.console.application.text.EnumNames;
-import io.lifeboat.console.application.text.KeysByName;
 import io.lifeboat.console.ui.kit.control.Labels;
-import io.lifeboat.console.ui.kit.i18n.AlarmBoardMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,30 +13,28 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
 /**
- * An alarm's priority as an octagon, triangle, diamond or circle with a letter. It is filled while
+ * An alarm's priority as an octagon, triangle, diamond or circle with a sign. It is filled while
  * unacknowledged and dashed once cleared.
  */
 final class AlarmMark extends StackPane {
-  private static final KeysByName<AlarmPriority> LETTERS =
-      KeysByName.of(AlarmPriority.class, AlarmBoardMsg.class, "letter-*");
   private static final List<String> PRIORITIES =
       Stream.of(AlarmPriority.values()).map(EnumNames::kebabCase).toList();
 
   private final Region shape = new Region();
-  private final Label letter = Labels.plain("alarm-letter");
+  private final Label sign = Labels.plain("alarm-sign");
 
   AlarmMark() {
     getStyleClass().add("alarm-mark");
     shape.getStyleClass().add("alarm-shape");
-    letter.setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
-    getChildren().addAll(shape, letter);
+    sign.setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
+    getChildren().addAll(shape, sign);
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
   }
 
   void show(AlarmPriority priority, AlarmState state, I18n i18n) {
-    letter.setText(i18n.text(LETTERS.key(priority)));
+    sign.setText(priority == AlarmPriority.LOW ? "i" : "!");
     getStyleClass().removeAll(PRIORITIES);
     getStyleClass().removeAll("waiting", "gone");
     getStyleClass().add(EnumNames.kebabCase(priority));

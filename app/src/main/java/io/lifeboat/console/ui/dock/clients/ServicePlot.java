@@ -127,7 +127,12 @@ public final class ServicePlot {
     g.setFill(palette.text());
     for (ServiceHistory.Stall stall : history.stalls()) {
       double from = x(stall.fromMicros());
-      g.fillRect(from, bottom + 2, Math.max(2, x(stall.toMicros()) - from), STALL_HEIGHT);
+      // The gap keeps the stalls between bursts of slow answers from looking like one outage.
+      g.fillRect(
+          Math.rint(from),
+          bottom + 2,
+          Math.max(1, Math.floor(x(stall.toMicros()) - from) - 1),
+          STALL_HEIGHT);
     }
   }
 

@@ -4,6 +4,7 @@ import io.lifeboat.cluster.command.Command;
 import io.lifeboat.cluster.command.SwitchCommand;
 import io.lifeboat.cluster.model.ServiceLevel;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.DegradationState;
 import io.lifeboat.console.application.state.TrafficSummary;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
@@ -18,6 +19,7 @@ import io.lifeboat.console.ui.kit.i18n.DegradationPanelMsg;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.Map;
 import java.util.stream.Collectors;
+import javafx.beans.binding.BooleanExpression;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class PolicyInForceView extends BorderPane {
   private final I18n i18n;
   private final CommandChoice levels;
+  private final VBox levelChoice;
+  private final BooleanExpression showsDetails;
   private final Label level = Labels.wrapping();
   private final Label policy = Labels.wrapping("muted");
   private final Label fault = Labels.wrapping("policy-fault");
@@ -58,10 +62,18 @@ final class PolicyInForceView extends BorderPane {
     fault.setId("degradation-fault");
     gateway.setId("degradation-gateway");
     matrix = new TreatmentMatrix(i18n);
+    levelChoice =
+        new VBox(
+            6,
+            options,
+            levels,
+            level,
+            Labels.bound(i18n.bind(DegradationPanelMsg.LEVEL_MEANS), "muted"));
+    showsDetails = context.display().showsDetails();
     VBox content =
         Boxes.column(
             "sheet-body",
-            new Card(options, levels, level, policy, fault),
+            new Card(levelChoice, policy, fault),
             new Card(i18n.bind(DegradationPanelMsg.GATEWAY), gateway),
             new Card(matrix));
     ScrollPane scroll = LiveScrollPane.fitted(content, "sheet");
@@ -79,6 +91,8 @@ final class PolicyInForceView extends BorderPane {
   void show(ConsoleState state) {
     DegradationState degradation = state.degradation();
     ServiceLevel chosen = degradation.level() == null ? null : degradation.level().chosen();
+    // A drill does not turn on the details, and may need the level.
+    Labels.setShown(levelChoice, showsDetails.get() || chosen != null || state.ledger().hidden());
     levels.show(chosen == null ? 0 : 1 + chosen.ordinal());
     level.setText(
         DegradationTexts.level(state).stream().map(i18n::text).collect(Collectors.joining(" · ")));
@@ -88,6 +102,7 @@ final class PolicyInForceView extends BorderPane {
         DegradationTexts.gateway(state).stream().map(i18n::text).collect(Collectors.joining("\n")));
     matrix.show(
         degradation.treatments(),
-        TrafficSummary.of(state).map(TrafficSummary::classes).orElse(Map.of()));
+        TrafficSummary.of(state).map(TrafficSummary::classes).orElse(Map.of()),
+        CustomerExperience.isShop(state));
   }
 }

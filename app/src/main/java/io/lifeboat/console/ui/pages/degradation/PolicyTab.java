@@ -2,6 +2,7 @@ package io.lifeboat.console.ui.pages.degradation;
 
 import io.lifeboat.console.application.policy.PolicyController;
 import io.lifeboat.console.application.state.ConsoleState;
+import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.ui.kit.context.ViewContext;
 import io.lifeboat.console.ui.kit.files.FilePicker;
 import io.lifeboat.console.ui.pages.degradation.policy.PolicyPanel;
@@ -16,7 +17,13 @@ final class PolicyTab extends BorderPane {
 
   PolicyTab(ViewContext context, PolicyController policies, FilePicker files) {
     inForce = new PolicyInForceView(context);
-    editor = new PolicyPanel(policies, context.i18n(), files, inForce);
+    editor =
+        new PolicyPanel(
+            policies,
+            context.i18n(),
+            files,
+            inForce,
+            () -> CustomerExperience.isShop(context.display().latest()));
     outcomes = new OutcomeStrip(context.i18n());
     setCenter(editor);
     setBottom(outcomes);

@@ -174,12 +174,9 @@ final class SwitchLine {
     boolean isStale = degradeSwitch == DegradeSwitch.STALE_READS;
     if (freesLoad(degradeSwitch, state)) {
       double percent = 100 * effect.loadShare();
-      if (degradeSwitch == DegradeSwitch.PAUSE_SCANS && CustomerExperience.isShop(state)) {
-        return Text.of(ShopMsg.WOULD_FREE_SEARCHES, percent, perSecond);
-      }
       return isStale && effect.fallsShort()
           ? describeShortfall(DegradationPanelMsg.WOULD_OVERLOAD_REPLICAS, effect)
-          : Text.of(DegradationPanelMsg.WOULD_FREE, percent, perSecond);
+          : Text.of(DegradationPanelMsg.WOULD_FREE, percent);
     }
     if (isStale) {
       return Text.of(

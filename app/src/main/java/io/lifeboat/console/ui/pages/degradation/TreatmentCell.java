@@ -6,6 +6,7 @@ import io.lifeboat.cluster.model.ClassTreatment;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.cluster.model.TreatmentCause;
+import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.RequestRates;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.Text;
@@ -27,6 +28,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 final class TreatmentCell extends VBox {
 
   private final I18n i18n;
+  private final RequestClass request;
+  private final Label name = Labels.wrapping("treatment-word");
   private final Label word = Labels.wrapping("treatment-word");
   private final Label rate = Labels.wrapping("treatment-rate");
   private final Label cause = Labels.wrapping("treatment-cause");
@@ -35,11 +38,12 @@ final class TreatmentCell extends VBox {
 
   TreatmentCell(RequestClass request, I18n i18n) {
     this.i18n = i18n;
+    this.request = request;
     String id = kebabCase(request.kind()) + "-" + kebabCase(request.priority());
     word.setId("treatment-" + id);
     rate.setId("rate-" + id);
     cause.setId("cause-" + id);
-    getChildren().addAll(word, rate, cause);
+    getChildren().addAll(name, word, rate, cause);
     setMinWidth(0);
     Tooltip.install(this, whole);
   }
@@ -49,7 +53,9 @@ final class TreatmentCell extends VBox {
    *
    * @param rates null without requests
    */
-  void show(ClassTreatment of, @Nullable RequestRates rates) {
+  void show(ClassTreatment of, @Nullable RequestRates rates, boolean isShop) {
+    Labels.showOrHide(
+        name, i18n, CustomerExperience.nameOf(request).filter(_ -> isShop).orElse(null));
     if (of.treatment() != shown) {
       shown = of.treatment();
       word.setGraphic(new FontIcon(icon(of.treatment())));

@@ -73,13 +73,13 @@ final class TreatmentMatrix extends VBox {
     }
   }
 
-  void show(List<ClassTreatment> all, Map<RequestClass, RequestRates> rates) {
+  void show(List<ClassTreatment> all, Map<RequestClass, RequestRates> rates, boolean isShop) {
     Labels.setShown(unknown, all.isEmpty());
     grid.setVisible(!all.isEmpty());
     spare.setVisible(all.stream().anyMatch(TreatmentMatrix::isDegradedByPolicy));
     for (ClassTreatment each : all) {
       RequestClass request = new RequestClass(each.kind(), each.priority());
-      Objects.requireNonNull(cells.get(request)).show(each, rates.get(request));
+      Objects.requireNonNull(cells.get(request)).show(each, rates.get(request), isShop);
     }
   }
 

@@ -246,7 +246,7 @@ final class DebriefView extends BorderPane {
     showIncident(debrief.drill());
     List<Node> did = new ArrayList<>();
     debrief.effects().forEach(each -> did.add(createEffectView(each)));
-    debrief.observed().forEach(each -> did.add(Labels.of(i18n.text(each))));
+
     if (did.isEmpty()) {
       did.add(
           Labels.of(
@@ -405,7 +405,14 @@ final class DebriefView extends BorderPane {
 
   private Node createEffectView(Debrief.Effect effect) {
     VBox box = Boxes.column("drill-task");
-    box.getChildren().add(Labels.of(i18n.text(DrillMsg.EFFECT, effect.words(), effect.rating())));
+    Text rating = effect.rating();
+    box.getChildren()
+        .add(
+            Labels.of(
+                i18n.text(
+                    rating == null
+                        ? effect.words()
+                        : Text.of(DrillMsg.EFFECT, effect.words(), rating))));
     for (var each : effect.consequences()) {
       box.getChildren().add(Labels.of("→ " + i18n.text(each), "muted"));
     }

@@ -117,7 +117,9 @@ public final class StatusBand extends HBox {
     alarm.show(display.latest(), nowNanos);
     // An alarm of the running cluster is no sentence about the past.
     headline.show(display.isLive() ? news.withAlarmOf(shown) : news);
-    Labels.setShown(whatToDo, alarm.isVisible() || !plan.steps().isEmpty());
+    // A drill has no plan, and its advice is for the alarms, also once they are acknowledged.
+    boolean hasAdvice = shown.ledger().hidden() && shown.visibleAlarms().unclearedCount() > 0;
+    Labels.setShown(whatToDo, alarm.isVisible() || hasAdvice || !plan.steps().isEmpty());
     Text notNow =
         display.frozenProperty().get()
             ? Text.of(UiMsg.FROZEN_MARK, display.lagMicros() / 1_000_000L)

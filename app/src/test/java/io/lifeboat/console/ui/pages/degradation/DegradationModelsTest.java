@@ -214,7 +214,7 @@ class DegradationModelsTest {
         .containsExactly(
             "Reduced · 6 s · chosen level",
             "Reduced was chosen by Grace",
-            "only on this gateway until a quorum returns");
+            "in force, and stored once a quorum returns");
   }
 
   @Test

@@ -147,9 +147,10 @@ public record Debrief(
   /**
    * The effect of an action.
    *
+   * @param rating null for a change that was observed, whose command is not known
    * @param consequences facts that name the action as their cause
    */
-  public record Effect(Text words, Text rating, List<Text> consequences) {
+  public record Effect(long atMicros, Text words, @Nullable Text rating, List<Text> consequences) {
     public Effect {
       consequences = List.copyOf(consequences);
     }
@@ -403,8 +404,16 @@ public record Debrief(
         consequences = List.of(Text.of(DrillMsg.TASK_LINE, Phrases.toText(fail.explanation())));
       }
       effects.add(
-          new Effect(DrillFormatter.action(action), describeRating(action, score), consequences));
+          new Effect(
+              action.atMicros(),
+              DrillFormatter.action(action),
+              describeRating(action, score),
+              consequences));
     }
+    for (ObservedStore.Change change : progress.data().store().changes()) {
+      effects.add(new Effect(change.atMicros(), describe(change, progress), null, List.of()));
+    }
+    effects.sort(Comparator.comparingLong(Effect::atMicros));
     return effects;
   }
 

@@ -135,8 +135,15 @@ public record Reasons(@Nullable Text decision, List<Text> evidence, List<String>
             .capitalised();
     if (!progress.evidence().outputs().transcriptOf(malfunction).isEmpty()) {
       boolean stillRan = kind == MalfunctionKind.DISK_WIPED && progress.drill().isPlannedChange();
+      // One sentence introduces the commands for all faults.
+      boolean isLast =
+          progress.malfunctions().stream()
+              .skip(position + 1L)
+              .allMatch(each -> progress.evidence().outputs().transcriptOf(each).isEmpty());
       return Text.of(
-          EvidenceMsg.IN_TERMINAL,
+          isLast || progress.drill().isPlannedChange()
+              ? EvidenceMsg.IN_TERMINAL
+              : EvidenceMsg.IN_TERMINAL_EARLIER,
           what,
           stillRan ? Text.of(EvidenceMsg.RAN_WITHOUT_LOG) : UNLIKE.text(kind));
     }

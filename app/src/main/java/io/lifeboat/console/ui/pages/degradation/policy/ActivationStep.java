@@ -8,6 +8,7 @@ import io.lifeboat.console.application.policy.DraftFault;
 import io.lifeboat.console.application.policy.HealthSample;
 import io.lifeboat.console.application.policy.PolicyComparison;
 import io.lifeboat.console.application.policy.PolicyResults;
+import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.PolicyMsg;
 import io.lifeboat.console.application.text.Text;
@@ -17,7 +18,10 @@ import io.lifeboat.console.ui.kit.control.Labels;
 import io.lifeboat.console.ui.kit.control.LiveScrollPane;
 import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import javafx.css.PseudoClass;
 import javafx.geometry.VPos;
 import javafx.scene.control.Button;
@@ -35,13 +39,15 @@ final class ActivationStep extends BorderPane {
 
   private final ActivationController activation;
   private final I18n i18n;
+  private final BooleanSupplier isShop;
   private final Label title = Labels.plain("activation-title");
   private final Label summary = Labels.wrapping();
   private final GridPane rows = new GridPane();
   private final Button cancel;
   private final Button confirm;
 
-  ActivationStep(ActivationController activation, I18n i18n) {
+  ActivationStep(ActivationController activation, I18n i18n, BooleanSupplier isShop) {
+    this.isShop = isShop;
     this.activation = activation;
     this.i18n = i18n;
     setId("activation");
@@ -125,12 +131,11 @@ final class ActivationStep extends BorderPane {
           + i18n.text(PolicyMsg.DRY_FAILED, PolicyMsg.THE_ACTIVE, PolicyLabels.of(before.fault()));
     }
     List<Object> changes = new ArrayList<>();
-    for (RequestClass request : comparison.differences()) {
+    for (RequestClass request : shopFirst(comparison.differences())) {
       changes.add(
           Text.of(
               PolicyMsg.STEP_CHANGE,
-              DegradationFormatter.heading(request.kind()),
-              DegradationFormatter.heading(request.priority()),
+              PolicyLabels.of(request, isShop.getAsBoolean()),
               DegradationFormatter.of(before.treatment(request)),
               DegradationFormatter.of(comparison.mine().treatment(request))));
     }
@@ -145,18 +150,25 @@ final class ActivationStep extends BorderPane {
         : Text.of(PolicyMsg.STEP_CHANGES, changes.size(), changes);
   }
 
-  private static List<Object> degradedRequestClasses(PolicyResults verdicts) {
+  private List<Object> degradedRequestClasses(PolicyResults verdicts) {
     List<Object> words = new ArrayList<>();
-    for (RequestClass request : RequestClass.values()) {
+    for (RequestClass request : shopFirst(RequestClass.values())) {
       if (verdicts.treatment(request) != Treatment.FULL) {
         words.add(
             Text.of(
                 PolicyMsg.STEP_VERDICT,
-                DegradationFormatter.heading(request.kind()),
-                DegradationFormatter.heading(request.priority()),
+                PolicyLabels.of(request, isShop.getAsBoolean()),
                 DegradationFormatter.of(verdicts.treatment(request))));
       }
     }
     return words;
+  }
+
+  private List<RequestClass> shopFirst(Collection<RequestClass> requests) {
+    return requests.stream()
+        .sorted(
+            Comparator.comparing(
+                each -> isShop.getAsBoolean() && CustomerExperience.nameOf(each).isEmpty()))
+        .toList();
   }
 }

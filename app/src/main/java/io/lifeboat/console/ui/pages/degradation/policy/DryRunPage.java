@@ -23,6 +23,7 @@ import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
@@ -56,13 +57,13 @@ final class DryRunPage extends VBox {
   private final FlowPane tables;
   private boolean isUpdating;
 
-  DryRunPage(PolicyController policies, I18n i18n) {
+  DryRunPage(PolicyController policies, I18n i18n, BooleanSupplier isShop) {
     this.editor = policies.editor();
     this.dryRun = policies.dryRun();
     this.i18n = i18n;
     getStyleClass().add("policy-page");
-    editedGrid = new VerdictGrid("mine", i18n);
-    comparedGrid = new VerdictGrid("other", i18n);
+    editedGrid = new VerdictGrid("mine", i18n, isShop);
+    comparedGrid = new VerdictGrid("other", i18n, isShop);
     tables = Boxes.flow("verdict-tables", editedGrid, comparedGrid);
     recorded = new RecordedDifferencesBar(dryRun, i18n);
     summary.setId("dry-run-summary");

@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
@@ -64,16 +65,21 @@ public final class PolicyPanel extends BorderPane implements Foldable {
    *
    * @param inForce shows what the active policy does now
    */
-  public PolicyPanel(PolicyController policies, I18n i18n, FilePicker picker, Node inForce) {
+  public PolicyPanel(
+      PolicyController policies,
+      I18n i18n,
+      FilePicker picker,
+      Node inForce,
+      BooleanSupplier isShop) {
     this.inForce = inForce;
     this.policies = policies;
     setId("policies");
     getStyleClass().add("policies");
     setMinSize(280, 150);
     editor = new EditorPage(policies, i18n, picker);
-    dryRun = new DryRunPage(policies, i18n);
+    dryRun = new DryRunPage(policies, i18n, isShop);
     versions = new VersionsPage(policies, i18n, () -> openPage(Page.TEXT));
-    step = new ActivationStep(policies.activation(), i18n);
+    step = new ActivationStep(policies.activation(), i18n, isShop);
     dryRunScroll = LiveScrollPane.fitted(dryRun, "policy-scroll");
     SegmentedButton pages = new SegmentedButton();
     pages.getStyleClass().add("pages");

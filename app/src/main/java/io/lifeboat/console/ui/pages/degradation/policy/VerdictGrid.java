@@ -1,5 +1,6 @@
 package io.lifeboat.console.ui.pages.degradation.policy;
 
+import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
@@ -14,6 +15,9 @@ import io.lifeboat.console.ui.kit.i18n.I18n;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.HPos;
 import javafx.scene.control.Label;
@@ -27,7 +31,9 @@ final class VerdictGrid extends VBox {
   private static final PseudoClass LESS = PseudoClass.getPseudoClass("less");
 
   private final I18n i18n;
+  private final BooleanSupplier isShop;
   private final Label title = Labels.plain("verdicts-title");
+  private final Label shop = Labels.wrapping();
   private final Map<RequestClass, Label> cells = new LinkedHashMap<>();
 
   /**
@@ -35,8 +41,9 @@ final class VerdictGrid extends VBox {
    *
    * @param id a stable id; a cell's id consists of this, its kind and its priority
    */
-  VerdictGrid(String id, I18n i18n) {
+  VerdictGrid(String id, I18n i18n, BooleanSupplier isShop) {
     this.i18n = i18n;
+    this.isShop = isShop;
     setId(id);
     getStyleClass().add("verdicts");
     title.setId(id + "-title");
@@ -57,7 +64,10 @@ final class VerdictGrid extends VBox {
         grid.add(cell, priority.ordinal() + 1, kind.ordinal() + 1);
       }
     }
-    getChildren().addAll(title, grid);
+    shop.setId(id + "-shop");
+    shop.maxWidthProperty().bind(grid.widthProperty());
+    grid.setMaxWidth(USE_PREF_SIZE);
+    getChildren().addAll(title, shop, grid);
   }
 
   private Label createHeader(MessageKey text) {
@@ -71,6 +81,8 @@ final class VerdictGrid extends VBox {
    */
   void show(String name, PolicyResults verdicts, @Nullable PolicyResults other) {
     title.setText(name);
+    Labels.showOrHide(
+        shop, isShop.getAsBoolean() && verdicts.hasResult() ? describeShop(verdicts) : "");
     cells.forEach((request, cell) -> {
       Treatment treatment = verdicts.treatments().get(request);
       Treatment beside = other == null ? null : other.treatments().get(request);
@@ -87,5 +99,16 @@ final class VerdictGrid extends VBox {
                   PolicyMsg.CELL_DIFFERS, kind, priority, word, DegradationFormatter.of(beside))
               : i18n.text(PolicyMsg.CELL, kind, priority, word));
     });
+  }
+
+  private String describeShop(PolicyResults verdicts) {
+    return Stream.of(ShopRequest.values())
+        .map(ShopRequest::requestClass)
+        .map(each ->
+            i18n.text(
+                PolicyMsg.STEP_VERDICT,
+                PolicyLabels.of(each, true),
+                DegradationFormatter.of(verdicts.treatment(each))))
+        .collect(Collectors.joining(" · "));
   }
 }

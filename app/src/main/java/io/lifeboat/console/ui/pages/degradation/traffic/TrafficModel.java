@@ -168,7 +168,7 @@ record TrafficModel(
               chips.add(
                   new Chip(
                       "chip-" + DegradationFormatter.of(degradeSwitch).key().key(),
-                      DegradationFormatter.chipLabel(degradeSwitch, turned.isForced()),
+                      DegradationFormatter.of(degradeSwitch).capitalised(),
                       findDivertedStream(degradeSwitch, degradation, traffic),
                       turned.isForced() ? "by-hand" : "automatic")));
     }
