@@ -87,6 +87,7 @@ rem Errorlevel 0 unless an argument asks for a shell or a file instead of the wi
 if "%~1"=="" exit /b 0
 if "%~1"=="--shell" exit /b 1
 if "%~1"=="--export" exit /b 1
+if "%~1"=="--rehearse" exit /b 1
 shift
 goto no_shell
 

@@ -4,7 +4,7 @@
 wants_window() { # ARGUMENTS...: no subcommand, or one that opens windows; and not asking for help or for a shell
   for argument in "$@"; do
     case $argument in
-      -h | --help | -V | --version | --list | --shell | --export | --export=*) return 1 ;;
+      -h | --help | -V | --version | --list | --shell | --rehearse | --export | --export=*) return 1 ;;
     esac
   done
   while [ $# -gt 0 ]; do

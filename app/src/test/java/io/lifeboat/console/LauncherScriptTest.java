@@ -119,7 +119,13 @@ class LauncherScriptTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"policy check x.py, true", "check x.py, true", "check-history x, false"})
+  @CsvSource({
+    "policy check x.py, true",
+    "check x.py, true",
+    "drill rehearse x, true",
+    "present x --rehearse, true",
+    "check-history x, false"
+  })
   void checksUseFlagsOfWindow(String line, boolean uses) throws Exception {
     Ended ended = run(Map.of(), line.split(" "));
     assertThat(ended.code()).isZero();
@@ -136,6 +142,7 @@ class LauncherScriptTest {
         "--lang zh drill --shell on-call",
         "run x",
         "present --list",
+        "present paxos --rehearse",
         "present paxos --export talk.html",
         "present --export=talk.html paxos",
         "smoke --help"

@@ -47,7 +47,7 @@ class PlanGeneratorTest {
     }
 
     Set<String> expected = new HashSet<>(StepKinds.IN_SCENARIO.kinds().keySet());
-    // These came after the hunt's release. As moves, they would change its seeds' plans.
+    // The hunt has no moves for these.
     expected.remove(CommandKind.DELETE_OLD_LOAD.word());
     expected.remove(CommandKind.ACTIVATE_POLICY.word());
     // The hunt draws no sites. SeededLayoutsTest does.

@@ -13,10 +13,7 @@ import io.lifeboat.cluster.refusal.rules.NodeRules;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Deletes the log files of a running member. The hunt leaves it out, so that its released seeds
- * keep their plans.
- */
+/** Deletes the log files of a running member. The hunt leaves it out. */
 public final class DeleteWal extends Fault<NemesisCommand.DeleteWal> {
 
   public DeleteWal() {
