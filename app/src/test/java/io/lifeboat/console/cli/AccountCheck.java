@@ -7,8 +7,11 @@ import io.lifeboat.cluster.command.NemesisCommand;
 import io.lifeboat.cluster.command.OperatorCommand;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
+import io.lifeboat.cluster.fact.WorkersState;
 import io.lifeboat.cluster.model.ClientOperation;
+import io.lifeboat.cluster.model.LeaseTimes;
 import io.lifeboat.cluster.model.RequestCounts;
+import io.lifeboat.cluster.model.Worker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -25,6 +28,7 @@ final class AccountCheck {
   private final Map<String, Command> faults = new HashMap<>();
   private final long loadEndMicros;
   private ServiceAccount account = ServiceAccount.EMPTY;
+  private WorkersState workers = WorkersState.NONE;
   private int usualRate;
   private int highestRate;
   private long countedUntilMicros;
@@ -69,12 +73,14 @@ final class AccountCheck {
     account = account.next(record);
     highestRate = Math.max(highestRate, rate());
     long until = Math.min(record.atMicros(), loadEndMicros);
-    expected += rate() * Math.max(0, until - countedUntilMicros) / 1e6;
+    expected += (rate() + workersReadRate()) * Math.max(0, until - countedUntilMicros) / 1e6;
     countedUntilMicros = Math.max(countedUntilMicros, record.atMicros());
+    workers = workers.next(record.fact());
     switch (record.fact()) {
       case Fact.MachinePaused pause ->
           countedUntilMicros =
               Math.max(countedUntilMicros, record.atMicros() + pause.pausedMs() * 1_000);
+      case Fact.LeaseWritten _ -> expected++;
       case Fact.WorkloadChanged(var load) ->
           usualRate = load.enabled() ? load.operationsPerSecond() : 0;
       case Fact.CommandRequested request -> {
@@ -102,5 +108,17 @@ final class AccountCheck {
       }
     }
     return base + Math.min(extra, NemesisCommand.LoadBurst.MAX_RATE);
+  }
+
+  /** Each worker reads the lease once in a retry period. */
+  private double workersReadRate() {
+    LeaseTimes times = workers.times();
+    return times == null
+        ? 0
+        : workers.all().stream()
+                .filter(each -> each.status() == Worker.Status.RUNNING && !each.cutOff())
+                .count()
+            * 1e3
+            / times.retryMs();
   }
 }
