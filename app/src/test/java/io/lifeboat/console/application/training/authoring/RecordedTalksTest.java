@@ -34,6 +34,7 @@ import io.lifeboat.console.application.training.TrainingClusters;
 import io.lifeboat.console.application.training.demo.Demo;
 import io.lifeboat.console.application.training.demo.DemoParser;
 import io.lifeboat.console.application.training.demo.StagePicture;
+import io.lifeboat.console.application.training.drill.file.RecordedSteps;
 import io.lifeboat.console.ui.side.faults.QuickFault;
 import java.time.Duration;
 import java.util.List;
