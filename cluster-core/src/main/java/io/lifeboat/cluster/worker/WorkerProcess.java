@@ -174,7 +174,8 @@ public final class WorkerProcess {
     await(
         answer,
         result -> {
-          if (isWritten(result) && nowMs() < untilMs) {
+          // A worker that has given up meanwhile no longer claims the token.
+          if (isWritten(result) && nowMs() < untilMs && claimedToken == next.token()) {
             onHeld(next.token(), untilMs);
           }
           retry();

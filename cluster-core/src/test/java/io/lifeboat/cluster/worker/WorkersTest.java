@@ -138,6 +138,20 @@ class WorkersTest {
     }
   }
 
+  /** Each renewal is answered within its own deadline, but after that of the previous one. */
+  @Test
+  void lateRenewalDoesNotReviveGivenUpToken() {
+    try (WorkerRun run = WorkerRun.withWorkers(Algorithm.RAFT, 1)) {
+      run.ok(new OperatorCommand.SetLease(1_360, 1_080, 100));
+      run.ok(new NemesisCommand.SlowClient(200, 0, 0));
+      for (int i = 0; i < 100; i++) {
+        run.pass(100);
+        assertThat(run.workers().areTokensSetBack()).isFalse();
+      }
+      assertThat(run.idleMs()).as("the holder gave up").isGreaterThan(100);
+    }
+  }
+
   @Test
   void ledgerJudgesOwnProgramByItsTokens() {
     try (WorkerRun run = new WorkerRun(Algorithm.RAFT, 1)) {
