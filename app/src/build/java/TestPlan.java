@@ -176,7 +176,7 @@ final class TestPlan {
       return gates + "all tests: about three hours on two cores";
     }
     return rest
-        ? gates + "the other integration tests: about 15 minutes on two idle cores"
+        ? gates + "the other integration tests: about half an hour on two cores"
         : "the unit tests, the released samples and the three mechanisms in a window: about 5"
             + " minutes on two idle cores";
   }

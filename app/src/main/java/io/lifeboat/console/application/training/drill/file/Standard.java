@@ -235,7 +235,7 @@ public sealed interface Standard {
   /** The workers' renewal deadline is at least this long, and their lease at most this long. */
   record LeaseFits(long leastDeadlineMs, long mostLeaseMs) implements Timed {}
 
-  /** The ledger accepts no more stale writes than this. */
+  /** The ledger accepts at most this many stale writes. */
   record KeepLedger(long most) implements Standing {}
 
   /** The time without an active worker does not exceed this in total. */
