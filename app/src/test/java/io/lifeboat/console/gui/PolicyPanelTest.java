@@ -111,12 +111,17 @@ class PolicyPanelTest extends GuiTest {
     click("policy-examples");
     click("example-cost-first-lua");
     await("judged", () -> textOf("policy-name").equals("cost-first.lua"));
+    await(
+        "the shop's requests",
+        () ->
+            isThere("mine-shop")
+                && textOf("mine-shop").startsWith("Checkout: read-only · Product page: shed"));
     click("policy-activate");
     await("known", () -> textOf("activation-summary").startsWith("It differs"));
     assertThat(find("activation-cancel").isFocused()).isTrue();
     assertThat(textOf("activation-title")).isEqualTo("Activate cost-first.lua?");
     assertThat(textOf("activation-row-1"))
-        .contains("Write Batch: read-only → shed")
+        .contains("Write Batch: shed instead of read-only")
         .startsWith("≠ 3 classes");
     shot("policy-activation-en-light");
     click("activation-cancel");
