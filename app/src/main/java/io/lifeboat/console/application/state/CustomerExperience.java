@@ -156,4 +156,9 @@ public record CustomerExperience(
   public static Optional<Text> nameOf(RequestClass request) {
     return ShopRequest.of(request.kind(), request.priority()).map(NAMES::text);
   }
+
+  /** The classes of the shop's requests, from the most important to the least. */
+  public static List<RequestClass> requestClasses() {
+    return Stream.of(ShopRequest.values()).map(ShopRequest::requestClass).toList();
+  }
 }

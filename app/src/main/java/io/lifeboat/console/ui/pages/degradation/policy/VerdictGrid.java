@@ -1,11 +1,11 @@
 package io.lifeboat.console.ui.pages.degradation.policy;
 
-import io.lifeboat.cluster.degradation.ShopRequest;
 import io.lifeboat.cluster.model.RequestClass;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
 import io.lifeboat.cluster.model.Treatment;
 import io.lifeboat.console.application.policy.PolicyResults;
+import io.lifeboat.console.application.state.CustomerExperience;
 import io.lifeboat.console.application.state.narration.DegradationFormatter;
 import io.lifeboat.console.application.text.MessageKey;
 import io.lifeboat.console.application.text.PolicyMsg;
@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.geometry.HPos;
 import javafx.scene.control.Label;
@@ -102,8 +101,7 @@ final class VerdictGrid extends VBox {
   }
 
   private String describeShop(PolicyResults verdicts) {
-    return Stream.of(ShopRequest.values())
-        .map(ShopRequest::requestClass)
+    return CustomerExperience.requestClasses().stream()
         .map(each ->
             i18n.text(
                 PolicyMsg.STEP_VERDICT,
