@@ -28,6 +28,7 @@ final class SampleSteps {
     }
     return switch (word) {
       case "add-node" -> step.put("node", "n6").toString();
+      case "replace-node" -> step.put("with", "n6").toString();
       case "disturb-links" -> step.put("delayMs", 5).toString();
       default -> step.toString();
     };
@@ -40,8 +41,7 @@ final class SampleSteps {
       case Shape.PolicyFile _ -> "conservative.lua";
       case Shape.ListOf _ -> List.of("n1", "rest");
       case Shape.AnyOf _ -> field.name().equals("to") ? "n3" : "n2";
-      case Shape.Words<?> words ->
-          field.name().equals("with") ? "n6" : words.meanings().keySet().iterator().next();
+      case Shape.Words<?> words -> words.meanings().keySet().iterator().next();
       default -> "x";
     };
   }
