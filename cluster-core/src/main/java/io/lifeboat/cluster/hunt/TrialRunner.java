@@ -11,6 +11,7 @@ import io.lifeboat.cluster.concurrent.SchedulingDelayMeter;
 import io.lifeboat.cluster.fact.FactListener;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.history.HistoryWriter;
+import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.TimeMode;
 import io.lifeboat.cluster.scenario.AlarmWatch;
 import io.lifeboat.cluster.scenario.Check;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -94,6 +96,10 @@ record TrialRunner(
     List<Symptom> symptoms =
         new ArrayList<>(Oracles.judge(result, facts, probed, preview, alarms.get()));
     symptoms.addAll(answer.symptoms());
+    Optional<NodeId> forgetful = Amnesia.find(facts);
+    if (forgetful.isPresent()) {
+      symptoms.clear();
+    }
     symptoms.addAll(watch.attributedTraces());
     boolean kept = !symptoms.isEmpty() || !watch.ambiguousTraces().isEmpty();
     if (!kept) {
@@ -103,7 +109,11 @@ record TrialRunner(
         plan,
         symptoms,
         watch.ambiguousTraces(),
-        symptoms.isEmpty() ? inconclusiveReason(result, facts, answer) : null,
+        symptoms.isEmpty()
+            ? forgetful
+                .map(node -> node + " was wiped, and ran again under its old ID.")
+                .orElse(inconclusiveReason(result, facts, answer))
+            : null,
         idleSteps(plan, result),
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos),
         kept ? recording : null);

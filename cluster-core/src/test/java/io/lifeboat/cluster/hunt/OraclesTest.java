@@ -76,6 +76,31 @@ class OraclesTest {
     add(new Fact.NodeLevels(N1, 1, N1, 10, 10, 10));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ETCD, none, true",
+    "ETCD, replace, false",
+    "ETCD, rebuild, false",
+    "ATOMIX, none, false"
+  })
+  void onlyEtcdIsExcusedForStartingWipedMemberUnderItsOldId(
+      EngineKind engine, String cure, boolean isExcused) {
+    facts.clear();
+    add(new Fact.ClusterStarting(List.of(N1, N2, N3), 300, 60, false, 1, engine, false));
+    add(fault(FaultKind.WIPED_DISK, N2, FaultPhase.RUNNING));
+    add(new Fact.NodeStarted(N3, 1, 10));
+    assertThat(Amnesia.find(facts)).isEmpty();
+
+    if (cure.equals("replace")) {
+      add(new Fact.NodeRemoved(N2));
+    } else if (cure.equals("rebuild")) {
+      add(new Fact.RepairChanged(N2, RepairKind.REBUILD, RepairPhase.STARTED, Phrase.EMPTY, null));
+    }
+    add(new Fact.NodeStarted(N2, 1, 0));
+
+    assertThat(Amnesia.find(facts).isPresent()).isEqualTo(isExcused);
+  }
+
   @Test
   void repairMustNotStopNeededNode() {
     cutOffN3();
