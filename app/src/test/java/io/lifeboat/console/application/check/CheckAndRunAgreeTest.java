@@ -49,7 +49,7 @@ class CheckAndRunAgreeTest {
     List<String> words = new ArrayList<>(commands.keySet());
     words.sort(Comparator.comparing(word -> !objects(FileKind.SCENARIO, engine, word)));
 
-    try (EmbeddedCluster cluster = new EmbeddedCluster(scenario(engine, "compare").config(92));
+    try (EmbeddedCluster cluster = new EmbeddedCluster(scenario(engine, "lose-site").config(92));
         ConsoleStore store = ConsoleStore.of(cluster)) {
       cluster.start().toCompletableFuture().get(90, TimeUnit.SECONDS);
       await().atMost(Duration.ofMinutes(1)).until(() -> store.latest().service().leaderReady());

@@ -10,6 +10,14 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** One step of each kind, with only its required fields, and files around it. */
 final class SampleSteps {
+  /** The steps on sites need two, of which one has the name that a text field gets. */
+  private static final String SYSTEM =
+      """
+      "system": {"sites": [
+        {"name": "main", "nodes": ["a1", "a2", "a3"], "clients": true},
+        {"name": "x", "nodes": ["b1", "b2"], "roundTripMs": {"main": 1}}]}
+      """;
+
   private SampleSteps() {}
 
   /** The kinds that all three kinds of file have. */
@@ -47,28 +55,30 @@ final class SampleSteps {
   }
 
   static String file(FileKind kind, EngineKind engine, String steps) {
+    // With a system, a schema accepts any name as a target.
+    String system = steps.contains("\"site\"") ? ", " + SYSTEM : "";
     return switch (kind) {
       case SCENARIO ->
           """
-          {"name": "s", "engine": "%s", "tolerance": "medium", "durationMs": 9000,
+          {"name": "s", "engine": "%s", "tolerance": "medium", "durationMs": 9000 %s,
            "steps": [%s], "checks": [{"name": "linearizable"}]}
           """
-              .formatted(engine.word(), steps);
+              .formatted(engine.word(), system, steps);
       case DRILL ->
           """
           {"id": "d", "grade": "basic", "title": "T", "story": "S", "rule": "R",
-           "cluster": {"engine": "%s", "tolerance": "medium"}, "limits": {"timeMs": 60000},
+           "cluster": {"engine": "%s", "tolerance": "medium" %s}, "limits": {"timeMs": 60000},
            "preparation": [%s],
            "malfunctions": [{"kind": "node-killed", "steps": [{"do": "rearm"}]}],
            "tasks": [{"id": "t", "cue": "C", "standard": {"do": "keep-data"}, "points": 1,
                       "met": "M", "notMet": "N"}]}
           """
-              .formatted(engine.word(), steps);
+              .formatted(engine.word(), system, steps);
       case DEMONSTRATION ->
           """
-          {"title": "T", "algorithm": "%s", "parts": [{"say": "S", "do": [%s]}]}
+          {"title": "T", "algorithm": "%s" %s, "parts": [{"say": "S", "do": [%s]}]}
           """
-              .formatted(engine.algorithm().word(), steps);
+              .formatted(engine.algorithm().word(), system, steps);
     };
   }
 }
