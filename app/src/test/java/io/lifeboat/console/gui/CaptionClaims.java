@@ -5,6 +5,7 @@ import io.lifeboat.cluster.model.KeySample;
 import io.lifeboat.cluster.model.NodeStatus;
 import io.lifeboat.cluster.model.RequestKind;
 import io.lifeboat.cluster.model.RequestPriority;
+import io.lifeboat.cluster.model.Role;
 import io.lifeboat.cluster.model.SlotState;
 import io.lifeboat.console.application.state.ConsoleState;
 import io.lifeboat.console.application.state.ObservedNode;
@@ -65,6 +66,19 @@ final class CaptionClaims {
           state.logs().slots().rows().values().stream()
               .anyMatch(row -> row.count(SlotState.HOLE) > 0);
 
+  private static final Predicate<ConsoleState> PAUSED = state -> state.clock().isPaused();
+  private static final Predicate<ConsoleState> BACK = WHOLE.and(PAUSED.negate());
+  private static final Predicate<ConsoleState> LEADERLESS =
+      PAUSED.and(running(4)).and(inRole(Role.LEADER, 0));
+  private static final Predicate<ConsoleState> SHORT_OF_VOTES =
+      LEADERLESS.and(state ->
+          state.nodes().stream()
+              .anyMatch(node -> node.role() == Role.CANDIDATE && node.votesGranted().size() == 2));
+  private static final Predicate<ConsoleState> SUCCEEDED =
+      PAUSED.and(running(4)).and(inRole(Role.LEADER, 1));
+  private static final Predicate<ConsoleState> ONE_WORKER =
+      LED.and(state -> state.work().workers().working().size() == 1);
+
   static final Map<String, List<Predicate<ConsoleState>>> ALL =
       Map.of(
           "three-mechanisms",
@@ -98,6 +112,50 @@ final class CaptionClaims {
               STOPPED,
               running(5).and(SERVED),
               WHOLE.and(NOTHING_LOST)),
+          "step-by-step",
+          List.of(
+              PAUSED.and(WHOLE),
+              PAUSED.and(WHOLE),
+              LEADERLESS.and(inRole(Role.CANDIDATE, 0)),
+              LEADERLESS.and(inRole(Role.CANDIDATE, 1)),
+              SHORT_OF_VOTES,
+              SHORT_OF_VOTES,
+              PAUSED.and(running(3)).and(LED),
+              BACK,
+              newestEntryOn(1),
+              newestEntryOn(1),
+              SUCCEEDED,
+              BACK.and(NOTHING_LOST),
+              newestEntryOn(1),
+              newestEntryOn(1),
+              SUCCEEDED,
+              BACK.and(NOTHING_LOST),
+              newestEntryOn(3),
+              newestEntryOn(3),
+              SUCCEEDED,
+              BACK.and(NOTHING_LOST)),
+          "two-sites-are-not-enough",
+          List.of(
+              WHOLE.and(losableSites(1)),
+              running(3).and(SERVED),
+              WHOLE,
+              WHOLE,
+              STOPPED,
+              WHOLE.and(SERVED),
+              WHOLE.and(losableSites(3)),
+              running(3).and(LED),
+              running(3).and(SERVED),
+              WHOLE.and(
+                  state -> state.sites().findNearerLeader(state.service().leader()).isEmpty())),
+          "two-workers",
+          List.of(
+              ONE_WORKER,
+              ONE_WORKER,
+              ONE_WORKER,
+              LED.and(state -> state.work().superseded().isPresent()),
+              state -> state.work().hasAcceptedStaleWrites(),
+              state -> state.work().hasAcceptedStaleWrites() && !state.isFencing(),
+              state -> state.isFencing() && !state.work().acceptsStaleWrites(state.nowMicros())),
           "a-network-breaks",
           List.of(
               WHOLE,
@@ -170,6 +228,38 @@ final class CaptionClaims {
 
   private static Predicate<ConsoleState> running(int count) {
     return state -> state.nodes().stream().filter(ObservedNode::canParticipate).count() == count;
+  }
+
+  private static Predicate<ConsoleState> inRole(Role role, int count) {
+    return state ->
+        state.nodes().stream().filter(node -> node.canParticipate() && node.role() == role).count()
+            == count;
+  }
+
+  /** The clock stands, and this many logs end with an entry that is not committed. */
+  private static Predicate<ConsoleState> newestEntryOn(int count) {
+    return PAUSED
+        .and(WHOLE)
+        .and(state -> {
+          long newest =
+              state.nodes().stream()
+                  .mapToLong(node -> node.indexes().lastLog())
+                  .max()
+                  .orElseThrow();
+          return newest > state.highestCommitIndex()
+              && state.nodes().stream().filter(node -> node.indexes().lastLog() == newest).count()
+                  == count;
+        });
+  }
+
+  /** Only sites with members count. */
+  private static Predicate<ConsoleState> losableSites(int count) {
+    return state ->
+        state.system().sites().stream()
+                .filter(site -> state.members().voters().stream().anyMatch(site.nodes()::contains))
+                .filter(state.sites()::canLose)
+                .count()
+            == count;
   }
 
   private static Predicate<ConsoleState> cutOff(int count) {

@@ -54,8 +54,13 @@ final class SeenFigures {
     for (int number = 1; number <= demo.parts().size(); number++) {
       Demo.Part part = demo.part(number);
       before = part.chapter() == null ? before : "";
+      column += part.lesson() == null ? 0 : 1;
+      String rule = "closing-rule-" + column;
       if (part.lesson() != null) {
-        String id = "closing-figure-" + ++column;
+        assertThat(window.onFx(() -> window.textOf(rule))).isEqualTo(part.lesson().english());
+      }
+      if (part.lesson() != null && part.figure() != null) {
+        String id = "closing-figure-" + column;
         String[] shown = window.onFx(() -> window.textOf(id)).split(" → ", -1);
         assertThat(shown[shown.length - 1])
             .as("part %d", number)
