@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 record QuorumChange(Effect effect, Topology after) {
 
+  private static final Set<FaultKind> TRUST_FAULTS =
+      Set.of(FaultKind.CERTIFICATE, FaultKind.KEY, FaultKind.CLOCK);
+
   /** The kinds of effects on the quorum, most serious last. */
   enum Effect {
     NONE,
@@ -160,9 +163,13 @@ record QuorumChange(Effect effect, Topology after) {
         .orElseGet(() -> state.ledger().hidden() ? topology.withRejoined(node) : topology);
   }
 
-  /** The state without the effects of one fault. Links that other active faults cut stay cut. */
+  /**
+   * The state without the effects of one fault. Links that other active faults cut stay cut, and so
+   * do those whose certificates are refused for another reason.
+   */
   private static Topology afterRevert(String id, Topology topology, ConsoleState state) {
-    Set<Link> staysCut = new HashSet<>();
+    Set<Link> staysCut = new HashSet<>(state.cluster().links().refused());
+    staysCut.removeIf(link -> findCausesOfRefusal(link, state).equals(List.of(id)));
     Topology next = topology;
     for (InjectedFault fault : state.faults()) {
       if (fault.id().equals(id)) {
@@ -180,6 +187,15 @@ record QuorumChange(Effect effect, Topology after) {
     }
     staysCut.retainAll(topology.cut());
     return next.withOnlyCut(staysCut);
+  }
+
+  private static List<String> findCausesOfRefusal(Link link, ConsoleState state) {
+    return state.faults().stream()
+        .filter(fault -> TRUST_FAULTS.contains(fault.kind()))
+        .filter(
+            fault -> fault.targets().contains(link.from()) || fault.targets().contains(link.to()))
+        .map(InjectedFault::id)
+        .toList();
   }
 
   /** The state without any fault: all links work, and killed and frozen nodes run again. */

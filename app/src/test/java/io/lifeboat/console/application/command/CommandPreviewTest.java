@@ -285,6 +285,16 @@ class CommandPreviewTest {
         .cut(N2, NodeId.of(4))
         .cut(N2, N5)
         .add(running("f2", FaultKind.PARTITION), "c2");
+    Facts refused = Facts.healthy(3);
+    refused
+        .requested("c1", new NemesisCommand.IsolateNode(N3, 0))
+        .isolated(3, 3)
+        .add(running("f1", FaultKind.ISOLATE), "c1")
+        .requested("c2", new NemesisCommand.ExpireCertificate(N2, 0, 0))
+        .add(running("f2", FaultKind.CERTIFICATE), "c2")
+        .add(
+            new Fact.Certificates(
+                List.of(), List.of(new Link(N1, N2), new Link(N3, N2)), Map.of()));
     Facts idle = Facts.healthy(3);
     idle.add(new Fact.WorkloadChanged(WorkloadSettings.DEFAULT.withEnabled(false)));
     return List.of(
@@ -293,6 +303,8 @@ class CommandPreviewTest {
         of("n3 is isolated, n2 and n3 are split off", both, new NemesisCommand.RevertFault("f1")),
         of("n3 is isolated, n2 and n3 are split off", both, new NemesisCommand.RevertFault("f2")),
         of("n3 is isolated, n2 and n3 are split off", both, new NemesisCommand.RejoinNode(N3)),
+        of("n3 is isolated, n2 is refused", refused, new NemesisCommand.RejoinNode(N3)),
+        of("n3 is isolated, n2 is refused", refused, new NemesisCommand.RevertFault("f2")),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.RearmFaults()),
         of("n1 leads 3", Facts.healthy(3), new NemesisCommand.LoadBurst(2_000, 5_000)),
         of("no load", idle, new NemesisCommand.LoadBurst(2_000, 0)),
