@@ -74,11 +74,14 @@ class EveryCommandTest {
     }
   }
 
+  private Optional<Explanation> findWhyNotOffered(Command command) {
+    ClusterConfig config = run.cluster.config();
+    return NotOffered.by(config.engine(), config.hosting().placement(), command);
+  }
+
   /** Returns whether the cluster offers the command. */
   private boolean give(Supplier<Command> command) {
-    ClusterConfig config = run.cluster.config();
-    Optional<Explanation> missing =
-        NotOffered.by(config.engine(), config.hosting().placement(), command.get());
+    Optional<Explanation> missing = findWhyNotOffered(command.get());
     missing.ifPresentOrElse(
         reason -> assertThat(run.outcome(command.get()).explanation()).isEqualTo(reason.of()),
         () -> run.eventually(command));
@@ -113,7 +116,7 @@ class EveryCommandTest {
                 Arguments.NONE
                     .with(Arguments.NODE, NodeId.of(1))
                     .with(parameter.name(), (long) parameter.min() - 1));
-        if (NotOffered.by(run.cluster.config().engine(), command).isEmpty()) {
+        if (findWhyNotOffered(command).isEmpty()) {
           assertThat(run.outcome(command))
               .as("%s", command)
               .isInstanceOfSatisfying(
