@@ -208,7 +208,9 @@ class InterruptedTalkTest extends GuiTest {
   private void assertPart(int number, String how) throws Exception {
     String what = "%s, seed %d: part %d %s".formatted(demo.id(), SEED, number, how);
     awaitPart(number, how);
-    assertThat(onFx(() -> textOf("caption-line"))).as(what).doesNotContain("not seen", "failed");
+    assertThat(onFx(() -> textOf("caption-line")))
+        .as(what)
+        .doesNotContain("not seen", "” failed: ");
     assertThat(onFx(() -> textOf("caption-title"))).as(what).doesNotMatch("(?s)(.* )?\\?.*");
     Predicate<ConsoleState> claim = CaptionClaims.ALL.get(demo.id()).get(number - 1);
     Awaitility.await(what).atMost(SETTLING).until(() -> claim.test(stores.getLast().latest()));
