@@ -5,6 +5,7 @@ import io.lifeboat.cluster.Poller;
 import io.lifeboat.cluster.fact.Fact;
 import io.lifeboat.cluster.fact.FactRecord;
 import io.lifeboat.cluster.model.NodeId;
+import io.lifeboat.cluster.model.TimeMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,13 +14,17 @@ import java.util.function.Predicate;
 
 /** What a test saw of a cluster, and how long it waits for more. */
 public final class FactWatch {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration SIMULATED_LIMIT = Duration.ofSeconds(20);
+
+  /** On a busy machine, the start of a node's process alone can take the simulated limit. */
+  private static final Duration REAL_LIMIT = Duration.ofMinutes(1);
 
   private final List<FactRecord> seen = new CopyOnWriteArrayList<>();
   private final Poller poller;
 
   public FactWatch(Cluster cluster) {
-    poller = new Poller(cluster.environment(), LIMIT, Duration.ofMillis(5));
+    Duration limit = cluster.config().time() == TimeMode.REAL ? REAL_LIMIT : SIMULATED_LIMIT;
+    poller = new Poller(cluster.environment(), limit, Duration.ofMillis(5));
     cluster.subscribe(seen::add);
   }
 
