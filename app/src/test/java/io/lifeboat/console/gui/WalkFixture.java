@@ -7,8 +7,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.lifeboat.cluster.Cluster;
 import io.lifeboat.cluster.ClusterConfig;
-import io.lifeboat.cluster.command.NemesisCommand.KillNode;
-import io.lifeboat.cluster.model.NodeId;
 import io.lifeboat.cluster.model.PolicyLanguage;
 import io.lifeboat.cluster.model.ToleranceLevel;
 import io.lifeboat.cluster.runtime.EmbeddedCluster;
@@ -16,7 +14,6 @@ import io.lifeboat.console.application.policy.BuiltInPolicies;
 import io.lifeboat.console.application.scenario.comparison.ComparedRuns;
 import io.lifeboat.console.application.text.HeadlineMsg;
 import io.lifeboat.console.application.text.Language;
-import io.lifeboat.console.ui.kit.i18n.UiMsg;
 import io.lifeboat.console.ui.pages.cluster.RingView;
 import io.lifeboat.console.ui.shell.frame.MessageLine;
 import io.lifeboat.console.ui.shell.palette.ButtonEntries;
@@ -66,9 +63,6 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.controlsfx.control.ToggleSwitch;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,11 +71,11 @@ import org.slf4j.LoggerFactory;
  * Clicks and types at random in the smallest window, on a real cluster. {@code -Dwalk.seed} and
  * {@code -Dwalk.steps} choose another walk. A seed fixes the choices, but not the cluster's timing.
  */
-class RandomWalkTest extends WholeWindowTest {
-  private static final Logger log = LoggerFactory.getLogger(RandomWalkTest.class);
+public abstract class WalkFixture extends WholeWindowTest {
+  private static final Logger log = LoggerFactory.getLogger(WalkFixture.class);
   private static final PseudoClass DISABLED = PseudoClass.getPseudoClass("disabled");
   private static final int WIDTH = 1280;
-  private static final int HEIGHT = 640;
+  static final int HEIGHT = 640;
 
   /** The largest text for which the headless screen has room. */
   private static final double LARGEST_TEXT = 1.5;
@@ -118,7 +112,7 @@ class RandomWalkTest extends WholeWindowTest {
   private final List<String> steps = new CopyOnWriteArrayList<>();
 
   /** The first finding of each kind, so that one defect does not hide the next. */
-  private final Map<String, String> findings = Collections.synchronizedMap(new LinkedHashMap<>());
+  final Map<String, String> findings = Collections.synchronizedMap(new LinkedHashMap<>());
 
   private final Set<String> clicked = new HashSet<>();
   private final Thread.UncaughtExceptionHandler formerHandler =
@@ -136,25 +130,12 @@ class RandomWalkTest extends WholeWindowTest {
       };
 
   /** Only a walk that fails waits this long. */
-  private Duration timeout = Duration.ofSeconds(20);
+  Duration timeout = Duration.ofSeconds(20);
 
   private WatchedCluster cluster;
   private Random random;
 
-  @Test
-  @Timeout(900)
-  void shortWalkFindsNothing() throws Exception {
-    walk(Long.getLong("walk.seed", 1), Integer.getInteger("walk.steps", 60));
-  }
-
-  @Test
-  @Tag("slow")
-  @Timeout(1_800)
-  void longWalkFindsNothing() throws Exception {
-    walk(Long.getLong("walk.seed", 2), 2_000);
-  }
-
-  private void walk(long seed, int length) throws Exception {
+  protected void walk(long seed, int length) throws Exception {
     log.warn("Random walk: -Dwalk.seed={}, {} steps", seed, length);
     random = new Random(seed);
     start(
@@ -176,7 +157,7 @@ class RandomWalkTest extends WholeWindowTest {
         .isEmpty();
   }
 
-  private void start(Cluster real) throws Exception {
+  void start(Cluster real) throws Exception {
     cluster = new WatchedCluster(real);
     runner =
         (scenario, config, variant) -> ComparedRuns.run(scenario.name(), config.seed(), variant);
@@ -246,7 +227,7 @@ class RandomWalkTest extends WholeWindowTest {
     }
   }
 
-  private void operate(Node control) throws Exception {
+  void operate(Node control) throws Exception {
     String name = onFx(() -> Clipping.nameOf(control) + " “" + labelOf(control) + "”");
     clicked.add(onFx(() -> identify(control)));
     run(() -> scrollTo(control));
@@ -395,7 +376,7 @@ class RandomWalkTest extends WholeWindowTest {
     return Arrays.hashCode(pixels);
   }
 
-  private void check() throws Exception {
+  void check() throws Exception {
     int known = findings.size();
     run(this::fitWindowToText);
     awaitFrames();
@@ -434,7 +415,7 @@ class RandomWalkTest extends WholeWindowTest {
         .toList();
   }
 
-  private void checkBand() {
+  void checkBand() {
     // An alarm is no claim about this moment, because it stays until it is acknowledged.
     List<String> alarms =
         console().display().latest().visibleAlarms().active().stream()
@@ -451,7 +432,7 @@ class RandomWalkTest extends WholeWindowTest {
   }
 
   /** Leaves every mode, and takes the way back that the band offers if Heal all is not enough. */
-  private void healAll() throws Exception {
+  void healAll() throws Exception {
     note("Heal all");
     language(Language.ENGLISH);
     becomesTrue(() -> {
@@ -477,7 +458,7 @@ class RandomWalkTest extends WholeWindowTest {
   }
 
   /** TestFX throws what a handler of a click or a key has thrown. */
-  private void attempt(Executable part) {
+  void attempt(Executable part) {
     try {
       part.execute();
     } catch (Throwable e) {
@@ -523,98 +504,10 @@ class RandomWalkTest extends WholeWindowTest {
     return choices.get((int) (random.nextDouble() * choices.size()));
   }
 
-  private void run(Runnable task) throws Exception {
+  void run(Runnable task) throws Exception {
     onFx(() -> {
       task.run();
       return null;
     });
-  }
-
-  // Each check finds a planted fault
-
-  private ScriptedCluster startScripted() throws Exception {
-    ScriptedCluster scripted = new ScriptedCluster(5, true);
-    start(scripted);
-    timeout = Duration.ofMillis(300);
-    check();
-    assertThat(findings).isEmpty();
-    return scripted;
-  }
-
-  private void assertFound(String... words) {
-    assertThat(findings.values()).anySatisfy(finding -> assertThat(finding).contains(words));
-  }
-
-  @Test
-  void findsPlantedException() throws Exception {
-    startScripted();
-    Button button = (Button) onFx(() -> find("quick-custom"));
-    run(() ->
-        button.setOnAction(e -> {
-          throw new IllegalStateException("planted");
-        }));
-    attempt(() -> operate(button));
-    attempt(this::check);
-    assertFound("exception", "planted");
-  }
-
-  @Test
-  void findsPlantedButtonThatDoesNothing() throws Exception {
-    startScripted();
-    Button button = (Button) onFx(() -> find("toggle-dock"));
-    run(() -> button.setOnAction(null));
-    operate(button);
-    assertFound("does nothing", "toggle-dock");
-  }
-
-  @Test
-  void seesChangeThatOnlyCanvasShows() throws Exception {
-    startScripted();
-    timeout = Duration.ofSeconds(20);
-    click("show-timeline");
-    awaitFrames();
-
-    operate(onFx(() -> find("timeline-zoom-in")));
-    operate(onFx(() -> find("timeline-zoom-out")));
-
-    assertThat(findings).isEmpty();
-  }
-
-  @Test
-  void findsPlantedClippedTexts() throws Exception {
-    startScripted();
-    run(() -> {
-      ((Button) find("quick-overload")).setMaxWidth(40);
-      find("quick-custom").setTranslateY(HEIGHT);
-    });
-    check();
-    assertFound("quick-overload", "is cut");
-    assertFound("quick-custom", "beyond an edge");
-  }
-
-  @Test
-  void findsPlantedFalseSentencesInBothLanguages() throws Exception {
-    startScripted().submit(new KillNode(NodeId.of(1), 0));
-    awaitLeader(NodeId.of(2));
-    for (Language language : Language.values()) {
-      language(language);
-      run(() -> {
-        console().window().drawNow();
-        ((Labeled) find("status-leader")).setText(textOf("status-leader").replace("n2", "n1"));
-        ((Labeled) find("status-quorum")).setText(console().i18n().text(UiMsg.QUORUM_MARGIN, 2));
-        findings.clear();
-        checkBand();
-      });
-      assertThat(findings.values()).hasSize(2).allMatch(finding -> finding.contains("false"));
-    }
-  }
-
-  @Test
-  void findsPlantedHealAllThatHealsNothing() throws Exception {
-    startScripted().submit(new KillNode(NodeId.of(4), 0));
-    await("the alarm", () -> !state().alarms().active().isEmpty());
-    run(() -> ((Button) find("heal-all")).setOnAction(null));
-    healAll();
-    assertFound("not healed", "n4");
   }
 }
