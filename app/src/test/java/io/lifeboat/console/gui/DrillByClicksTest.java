@@ -330,6 +330,7 @@ class DrillByClicksTest extends GuiTest {
     click("show-drills");
     click("learnt-debrief-the-leader-dies");
     await("the same debrief after a restart", () -> textOf("debrief-total").equals(total.group()));
-    assertThat(textOf("harm-0-2")).isEqualTo(reserveInGoodPlay);
+    // What is in a scroll pane joins the scene a frame later than the heading.
+    await("the same good play", () -> textOf("harm-0-2").equals(reserveInGoodPlay));
   }
 }
