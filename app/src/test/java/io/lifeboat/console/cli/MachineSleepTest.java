@@ -148,9 +148,7 @@ class MachineSleepTest {
         });
   }
 
-  /** Next to other tests, the console can lack processor time, which rightly raises alarms. */
   @ParameterizedTest
-  @Tag("exclusive")
   @ValueSource(strings = {"atomix", "paxos"})
   void pausesAndSleepChangeNothing(String engine) throws Exception {
     start(engine);
