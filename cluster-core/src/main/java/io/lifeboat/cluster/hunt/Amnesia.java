@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Raft promises nothing once a voter has forgotten its log. The embedded engines must prevent that,
- * but etcd starts a wiped member under its old ID if no peer answers it.
+ * but an external one may start a wiped member under its old ID if no peer answers it.
  */
 final class Amnesia {
   private Amnesia() {}
