@@ -431,7 +431,7 @@ public abstract class WalkFixture extends WholeWindowTest {
         .forEach(claim -> report("false", claim));
   }
 
-  /** Leaves every mode, and takes the way back that the band offers if Heal all is not enough. */
+  /** Leaves every mode, and takes the status bar's advice if Heal all is not enough. */
   void healAll() throws Exception {
     note("Heal all");
     language(Language.ENGLISH);
